@@ -44,59 +44,36 @@ pub(crate) enum Role {
 pub(crate) enum MonitorEvent {
     /// The commit protocol began: all participants have executed their parts.
     Began {
-        /// The transaction.
         txn: TxnId,
-        /// Its participants.
         members: Vec<ProcessId>,
         /// Message delays since the client's request.
         delays: u16,
     },
     /// A participant has voted.
-    Voted {
-        /// The transaction.
-        txn: TxnId,
-        vote: Vote,
-    },
+    Voted { txn: TxnId, vote: Vote },
     /// A node has decided, or has learned the decision.
     Decided {
-        /// The transaction.
         txn: TxnId,
-        /// The decision.
         outcome: TxnOutcome,
-        /// The role in which the node decided.
         role: Role,
         /// Message delays since the client's request.
         delays: u16,
     },
     /// A coordinator with no record of the transaction responded with the presumed outcome.
     Presumed {
-        /// The transaction.
         txn: TxnId,
-        /// The presumed outcome.
         outcome: TxnOutcome,
         /// The participant that requested the decision.
         asker: ProcessId,
     },
     /// A participant that voted yes timed out waiting for the decision, and starts to request it.
-    Doubted {
-        /// The transaction.
-        txn: TxnId,
-    },
+    Doubted { txn: TxnId },
     /// A message of the commit protocol was sent.
-    Message {
-        /// The transaction.
-        txn: TxnId,
-    },
+    Message { txn: TxnId },
     /// An acknowledgement was sent.
-    Acknowledged {
-        /// The transaction.
-        txn: TxnId,
-    },
+    Acknowledged { txn: TxnId },
     /// One forced write was made.
-    Forced {
-        /// The transaction.
-        txn: TxnId,
-    },
+    Forced { txn: TxnId },
 }
 
 /// The status of a transaction at a node, according to the node's memory and log.
@@ -114,9 +91,7 @@ pub(crate) enum TxnStatus {
 pub(crate) trait CheckedNode {
     /// Returns the events of the node's last step, in order.
     fn happened(&self) -> &[MonitorEvent];
-    /// Returns the node's database.
     fn store(&self) -> &Store;
-    /// Returns the status of a transaction at this node.
     fn standing(&self, txn: TxnId) -> TxnStatus;
 }
 
@@ -131,6 +106,15 @@ struct TxnState {
 }
 
 impl TxnState {
+    fn decided(&self) -> NodeSet {
+        self.committed | self.aborted
+    }
+
+    /// Returns the participants that have voted neither yes nor read-only.
+    fn missing(&self) -> NodeSet {
+        self.members - (self.yes | self.read_only)
+    }
+
     /// Returns the nodes that have decided against `outcome`.
     fn opposing(&self, outcome: TxnOutcome) -> NodeSet {
         match outcome {
@@ -148,7 +132,6 @@ struct NodeSnapshot {
     works: Map<TxnId, Accesses>,
 }
 
-/// A transaction's accesses at one node.
 #[derive(Clone, Debug, Default, Hash)]
 struct Accesses {
     count: u32,
@@ -179,7 +162,11 @@ impl Checker {
             Some(node) => {
                 let site = P::site(node);
                 if !self.seen[world.changed.index()].is_up {
-                    self.check_recovered_log(world.changed, site.log.iter().map(|(record, _)| record), report);
+                    // The decisions in a restarted node's log must be those that it reached before the crash.
+                    let decisions = site.log.iter().filter_map(|(record, _)| Some((record.txn(), record.outcome()?)));
+                    for (txn, outcome) in decisions {
+                        self.check_stable(world.changed, txn, outcome, report);
+                    }
                 }
                 self.on_step(world.changed, world.time, site, report);
             }
@@ -218,19 +205,13 @@ impl Checker {
     /// Returns a transaction that is committed without all yes votes, with the nodes that committed it and the
     /// participants that have not voted yes.
     pub(super) fn invalid_commit(&self) -> Option<(TxnId, NodeSet, NodeSet)> {
-        let missing = |state: &TxnState| state.members - (state.yes | state.read_only);
-        let mut commits = self.state.iter().map(|(txn, state)| (*txn, state.committed, missing(state)));
+        let mut commits = self.state.iter().map(|(txn, state)| (*txn, state.committed, state.missing()));
         commits.find(|(_, committed, missing)| !committed.is_empty() && !missing.is_empty())
     }
 
     fn on_crash(&mut self, me: ProcessId, now: Time) {
-        let ended: Time = self
-            .in_doubt_since
-            .iter()
-            .filter(|((id, _), _)| *id == me)
-            .map(|(_, since)| now.saturating_sub(*since))
-            .sum();
-        self.blocked_time += ended;
+        let ended = self.in_doubt_since.iter().filter(|((id, _), _)| *id == me);
+        self.blocked_time += ended.map(|(_, since)| now.saturating_sub(*since)).sum::<Time>();
         self.in_doubt_since.retain(|(id, _), _| *id != me);
         let seen = &mut self.seen[me.index()];
         seen.is_up = false;
@@ -248,23 +229,9 @@ impl Checker {
         self.check_strictness(me, node, report);
     }
 
-    /// Checks that the decisions in a restarted node's log are those that it reached before the crash.
-    fn check_recovered_log<'a, R: LogRecord + 'a>(
-        &mut self,
-        me: ProcessId,
-        log: impl Iterator<Item = &'a R>,
-        report: &mut MonitorReport,
-    ) {
-        for (txn, outcome) in log.filter_map(|record| Some((record.txn(), record.outcome()?))) {
-            self.check_stable(me, txn, outcome, report);
-        }
-    }
-
     /// Checks that a node that has decided a transaction has not reached the opposite of `outcome`.
     fn check_stable(&mut self, me: ProcessId, txn: TxnId, outcome: TxnOutcome, report: &mut MonitorReport) {
-        let Some(state) = self.state.get(&txn).filter(|state| (state.committed | state.aborted).contains(me)) else {
-            return;
-        };
+        let Some(state) = self.state.get(&txn).filter(|state| state.decided().contains(me)) else { return };
         let is_reversed = state.opposing(outcome).contains(me);
         report.check(STABLE_DECISION, !is_reversed, &[me]);
         if is_reversed {
@@ -276,7 +243,7 @@ impl Checker {
     /// Handles a restart. If the node voted yes on a transaction that is missing from its log, it counts as having
     /// aborted (§7.4: a process that recovers without a yes record aborts).
     fn on_boot(&mut self, me: ProcessId, node: &dyn CheckedNode, report: &mut MonitorReport) {
-        let is_open = |state: &TxnState| state.yes.contains(me) && !(state.committed | state.aborted).contains(me);
+        let is_open = |state: &TxnState| state.yes.contains(me) && !state.decided().contains(me);
         let open = self.state.iter().filter(|&(_, state)| is_open(state)).map(|(txn, _)| *txn);
         for txn in open.collect::<Vec<_>>() {
             match node.standing(txn) {
@@ -321,7 +288,12 @@ impl Checker {
                 self.decide(me, *txn, *outcome, report);
                 self.check_abort_despite_yes(*txn, report);
             }
-            MonitorEvent::Presumed { txn, outcome, asker } => self.on_presumed(me, *txn, *outcome, *asker, report),
+            MonitorEvent::Presumed { txn, outcome, asker } => {
+                // If the requester already knows the outcome, its request was late and it ignores the response.
+                if self.state.get(txn).is_some_and(|state| !state.decided().contains(*asker)) {
+                    self.check_stable(me, *txn, *outcome, report);
+                }
+            }
             MonitorEvent::Doubted { txn } => {
                 self.in_doubt_since.entry((me, *txn)).or_insert(now);
             }
@@ -334,9 +306,7 @@ impl Checker {
     /// Reports an abort after a unanimous yes, whether the abort or the last vote came first.
     fn check_abort_despite_yes(&self, txn: TxnId, report: &mut MonitorReport) {
         let Some(state) = self.state.get(&txn) else { return };
-        let is_unanimous = !state.yes.is_empty()
-            && !state.members.is_empty()
-            && (state.members - (state.yes | state.read_only)).is_empty();
+        let is_unanimous = !state.yes.is_empty() && !state.members.is_empty() && state.missing().is_empty();
         if is_unanimous && !state.aborted.is_empty() {
             report.reach(ABORTED_DESPITE_YES);
         }
@@ -370,26 +340,11 @@ impl Checker {
             TxnOutcome::Abort => report.reach(ABORTED),
             TxnOutcome::Commit => {
                 report.reach(COMMITTED);
-                let missing = state.members - (state.yes | state.read_only);
+                let missing = state.missing();
                 if !state.members.is_empty() {
                     report.check(VALIDITY, missing.is_empty(), &missing.with(me).to_vec());
                 }
             }
-        }
-    }
-
-    /// Checks a presumed outcome. It counts as a decision only if the requester does not know the outcome yet;
-    /// otherwise the request was late and the requester ignores the response.
-    fn on_presumed(
-        &mut self,
-        me: ProcessId,
-        txn: TxnId,
-        outcome: TxnOutcome,
-        asker: ProcessId,
-        report: &mut MonitorReport,
-    ) {
-        if self.state.get(&txn).is_some_and(|state| !(state.committed | state.aborted).contains(asker)) {
-            self.check_stable(me, txn, outcome, report);
         }
     }
 

@@ -12,26 +12,20 @@ use consistory_kernel::{Chunks, Map, NodeSet, ProcessId};
 /// The number of completed transactions that are searched when a late cost is recorded.
 const RECENT_MAX: usize = 64;
 
-/// The cost of one transaction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Costs {
-    /// The participants.
     pub members: NodeSet,
-    /// The participants that voted read-only.
     pub read_only: NodeSet,
-    /// The participants that have learned the outcome.
     pub learned: NodeSet,
     /// The decision, once there is one.
     pub outcome: Option<TxnOutcome>,
     /// Messages of the commit protocol.
     pub messages: u32,
-    /// Forced writes.
     pub forced: u32,
     /// Message delays from the start of the commit protocol.
     pub delays: u16,
     /// Message delays from the client's request to the beginning of the commit protocol.
     pub began: u16,
-    /// Acknowledgements of the decision.
     pub acknowledgements: u32,
     /// Messages and forced writes after every participant had learned the outcome.
     pub later: u32,
@@ -41,11 +35,6 @@ impl Costs {
     /// Returns the number of participants.
     pub(crate) fn count(&self) -> u16 {
         self.members.count()
-    }
-
-    /// Returns the number of participants that voted read-only.
-    pub(crate) fn read_only_count(&self) -> u16 {
-        self.read_only.count()
     }
 
     /// Returns whether every participant that needs the outcome has learned it.
@@ -67,7 +56,6 @@ impl CostTracker {
         self.open.insert(txn, Costs { members, began: delays, ..Costs::default() });
     }
 
-    /// Records a read-only vote.
     pub(crate) fn read_only(&mut self, txn: TxnId, id: ProcessId) {
         if let Some(costs) = self.open.get_mut(&txn) {
             costs.read_only.insert(id);
@@ -78,19 +66,17 @@ impl CostTracker {
     pub(crate) fn message(&mut self, txn: TxnId) {
         match self.open.get_mut(&txn) {
             Some(costs) => costs.messages += 1,
-            None => self.count_late(txn),
+            None => self.update_recent(txn, |costs| costs.later += 1),
         }
     }
 
-    /// Counts a forced write.
     pub(crate) fn forced(&mut self, txn: TxnId) {
         match self.open.get_mut(&txn) {
             Some(costs) => costs.forced += 1,
-            None => self.count_late(txn),
+            None => self.update_recent(txn, |costs| costs.later += 1),
         }
     }
 
-    /// Counts an acknowledgement.
     pub(crate) fn acknowledged(&mut self, txn: TxnId) {
         match self.open.get_mut(&txn) {
             Some(costs) => costs.acknowledgements += 1,
@@ -124,19 +110,11 @@ impl CostTracker {
         }
     }
 
-    fn count_late(&mut self, txn: TxnId) {
-        self.update_recent(txn, |costs| costs.later += 1);
-    }
-
     fn update_recent(&mut self, txn: TxnId, change: impl FnOnce(&mut Costs)) {
-        let indexes = (self.complete.len().saturating_sub(RECENT_MAX)..self.complete.len()).rev();
-        for index in indexes {
-            if self.complete.get(index).is_some_and(|(other, _)| *other == txn) {
-                if let Some((_, costs)) = self.complete.get_mut(index) {
-                    change(costs);
-                }
-                return;
-            }
+        let mut indexes = (self.complete.len().saturating_sub(RECENT_MAX)..self.complete.len()).rev();
+        let found = indexes.find(|index| self.complete.get(*index).is_some_and(|(other, _)| *other == txn));
+        if let Some((_, costs)) = found.and_then(|index| self.complete.get_mut(index)) {
+            change(costs);
         }
     }
 
@@ -163,7 +141,6 @@ impl CostTracker {
 pub(crate) struct Term {
     /// The formula as printed in the paper, where N is the number of participants: `3N − 1`.
     pub text: String,
-    /// The formula's value.
     pub value: u32,
 }
 

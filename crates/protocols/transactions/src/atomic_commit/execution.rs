@@ -75,15 +75,11 @@ impl Execution {
 }
 
 /// The client session table: each client's latest transaction, and its reply once there is one.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct Sessions {
-    last: Map<ProcessId, (TxnId, Option<Reply>)>,
-}
+pub(crate) type Sessions = RecentTxns<Reply>;
 
 /// How a client request relates to the session table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Admission {
-    /// The request is new.
     New,
     /// The request is in progress; the client gets its reply after the decision.
     UnderWay,
@@ -104,27 +100,9 @@ impl Sessions {
             Some(_) | None => Admission::New,
         }
     }
-
-    /// Records a transaction that begins, or that recovery finds unfinished in the log.
-    pub(crate) fn begin(&mut self, txn: TxnId) {
-        if self.last.get(&txn.client).is_none_or(|(last, _)| last.order() < txn.order()) {
-            self.last.insert(txn.client, (txn, None));
-        }
-    }
-
-    /// Records a transaction's reply. Returns whether it is still the client's latest transaction.
-    pub(crate) fn end(&mut self, txn: TxnId, reply: Reply) -> bool {
-        self.begin(txn);
-        let Some((last, entry)) = self.last.get_mut(&txn.client) else { return false };
-        let is_last = *last == txn;
-        if is_last {
-            *entry = Some(reply);
-        }
-        is_last
-    }
 }
 
-/// Each client's latest transaction at a participant, from this incarnation or from the log. Prevents a late or
+/// Each client's latest transaction at a node, from this incarnation or from the log. Prevents a late or
 /// duplicate message from starting a transaction again.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct RecentTxns<E> {
@@ -137,7 +115,7 @@ impl<E> Default for RecentTxns<E> {
     }
 }
 
-impl<E: Copy> RecentTxns<E> {
+impl<E: Clone> RecentTxns<E> {
     /// Records that a transaction begins. Returns `false` if it, or a later one of the same client, has already begun.
     pub(crate) fn begin(&mut self, txn: TxnId) -> bool {
         let is_new = self.last.get(&txn.client).is_none_or(|(last, _)| last.order() < txn.order());
@@ -147,18 +125,17 @@ impl<E: Copy> RecentTxns<E> {
         is_new
     }
 
-    /// Records that a transaction has ended at this node, or must never begin.
-    pub(crate) fn end(&mut self, txn: TxnId, end: E) {
+    /// Records that a transaction has ended at this node, or must never begin. Returns whether it is still its client's
+    /// latest transaction.
+    pub(crate) fn end(&mut self, txn: TxnId, end: E) -> bool {
         self.begin(txn);
-        if let Some((last, entry)) = self.last.get_mut(&txn.client)
-            && *last == txn
-        {
-            *entry = Some(end);
-        }
+        let Some((_, entry)) = self.last.get_mut(&txn.client).filter(|(last, _)| *last == txn) else { return false };
+        *entry = Some(end);
+        true
     }
 
     /// Returns how a transaction ended at this node, if that is still remembered.
     pub(crate) fn ended(&self, txn: TxnId) -> Option<E> {
-        self.last.get(&txn.client).filter(|(last, _)| *last == txn).and_then(|(_, end)| *end)
+        self.last.get(&txn.client).filter(|(last, _)| *last == txn).and_then(|(_, end)| end.clone())
     }
 }

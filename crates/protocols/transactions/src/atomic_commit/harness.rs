@@ -6,13 +6,12 @@ use super::Directive;
 use super::costs::Costs;
 use super::op::Transaction;
 use super::site::{CommitProtocol, ExecutionConfig};
-use consistory_kernel::{DiskOutcome, Edit, MS, MessageAction, MessageId, PPM, ProcessId, Storage};
+use consistory_kernel::{DiskOutcome, Edit, MS, MessageAction, MessageId, PPM, ProcessId};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::testing::{Run, scene_of};
 use consistory_protocol_api::{ClientOp, Names};
 use consistory_scene::Card;
 
-/// A run of a commit protocol.
 pub(crate) trait CommitRun<P: CommitProtocol> {
     /// Creates a run of `nodes` nodes with a constant latency of 10 ms.
     fn with_nodes(nodes: u16, config: P::Config) -> Self;
@@ -102,9 +101,7 @@ impl<P: CommitProtocol> CommitRun<P> for Run<P> {
     }
 
     fn costs(&self) -> Costs {
-        let checker = P::judge(self.world.monitor());
-        let cost_tracker = &checker.ledger;
-        let (_, costs) = cost_tracker.last().expect("a completed transaction");
+        let (_, costs) = P::judge(self.world.monitor()).ledger.last().expect("a completed transaction");
         costs
     }
 
@@ -146,7 +143,7 @@ pub(crate) fn assert_executed_once<P: CommitProtocol>(config: P::Config) {
 }
 
 /// Asserts that `vote rm2 no` is parsed and printed, and aborts the first transaction but not the second.
-pub(crate) fn assert_vote_no_aborts_once<P: CommitProtocol<Durable: Storage<Directive = Directive>>>() {
+pub(crate) fn assert_vote_no_aborts_once<P: CommitProtocol>() {
     let node_count = 4;
     let parse = |arguments: &[&str]| (P::DIRECTIVES.parse)("vote", arguments, Names::plain(node_count));
     assert_eq!(parse(&["no"]), Some(Directive::VoteNo));

@@ -4,8 +4,8 @@
 //! members of `CommitProtocol` name variants of each protocol's own enums.
 
 /// Defines the members of [`CommitProtocol`](super::site::CommitProtocol) that connect a protocol to the shared
-/// execution phase. They give access to the shared state, and convert the phase's timers, disk writes and messages to
-/// the protocol's own types.
+/// execution phase. They give access to the shared state, and convert the phase's timers and messages to the
+/// protocol's own types.
 ///
 /// The protocol's node type needs a field `site`, and its monitor a field `judge`. Its timers must include `Work`,
 /// `Request` and `Lock`, and its messages `Work`, `Worked` and `Decision`.
@@ -34,23 +34,16 @@ macro_rules! execution_members {
             }
         }
 
-        // This disk write records that a client was told of an abort.
-        fn refusal(txn: $crate::atomic_commit::TxnId) -> consistory_kernel::WriteOf<Self> {
-            $crate::atomic_commit::log::Write::Refused(txn)
+        fn work(txn: $crate::atomic_commit::TxnId, actions: Vec<$crate::atomic_commit::op::Action>) -> Self::Message {
+            Self::Message::Work { txn, actions }
         }
 
-        fn message(
-            txn: $crate::atomic_commit::TxnId,
-            message: $crate::atomic_commit::site::ExecutionMessage,
-        ) -> Self::Message {
-            use $crate::atomic_commit::TxnOutcome;
-            use $crate::atomic_commit::site::ExecutionMessage;
-            match message {
-                ExecutionMessage::Do(actions) => Self::Message::Work { txn, actions },
-                // `life` is the participant's boot count.
-                ExecutionMessage::Done { life, reads } => Self::Message::Worked { txn, life, reads },
-                ExecutionMessage::Undo => Self::Message::Decision { txn, outcome: TxnOutcome::Abort },
-            }
+        fn worked(txn: $crate::atomic_commit::TxnId, life: u32, reads: Option<Vec<Option<i64>>>) -> Self::Message {
+            Self::Message::Worked { txn, life, reads }
+        }
+
+        fn undo(txn: $crate::atomic_commit::TxnId) -> Self::Message {
+            Self::Message::Decision { txn, outcome: $crate::atomic_commit::TxnOutcome::Abort }
         }
     };
 }
@@ -58,21 +51,10 @@ pub(crate) use execution_members;
 
 /// Defines the members of [`Spec`](consistory_protocol_api::Spec) for the metrics, the `vote` directive, liveness and
 /// the oracle. The argument is the index of the protocol's termination property.
-///
-/// A scenario uses the directive to force a vote, as in `vote rm2 no`.
 macro_rules! spec_members {
     ($termination:expr) => {
         const DIRECTIVES: consistory_protocol_api::capabilities::Directives<Self> =
-            consistory_protocol_api::capabilities::Directives {
-                keywords: &["vote"],
-                parse: |keyword, arguments, _| $crate::atomic_commit::Directive::parse(keyword, arguments),
-                text: |directive| directive.text(),
-                notes: |setup, notes| {
-                    let terms =
-                        <Self as $crate::atomic_commit::site::CommitProtocol>::terms(&setup.config, setup.nodes);
-                    $crate::atomic_commit::spec::note_unused_votes(&setup.directives, terms.placement, notes);
-                },
-            };
+            $crate::atomic_commit::spec::directives();
         const SETTING_RESULTS: consistory_protocol_api::capabilities::SettingResults<Self> =
             consistory_protocol_api::capabilities::SettingResults::metrics(&["blocked_ms"]);
         const METRICS: &'static [consistory_protocol_api::metrics::SampledMetric<Self>] =
@@ -86,11 +68,7 @@ macro_rules! spec_members {
             property == usize::from($termination) && $crate::atomic_commit::spec::is_quiet(world)
         }
 
-        fn oracle(
-            state: &consistory_protocol_api::oracle::FinalState<'_, Self>,
-        ) -> Result<(), consistory_protocol_api::oracle::OracleError> {
-            $crate::atomic_commit::oracle::check(state)
-        }
+        consistory_protocol_api::forward!(oracle => $crate::atomic_commit::oracle::check);
     };
 }
 pub(crate) use spec_members;

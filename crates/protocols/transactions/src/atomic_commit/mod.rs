@@ -39,7 +39,7 @@ pub(crate) mod why;
 pub(crate) mod work;
 
 use consistory_kernel::{Fact, ProcessId};
-use consistory_scene::Arg;
+use consistory_scene::{Arg, IntoArg};
 
 /// The node of the transaction manager (TM), also called the coordinator.
 pub(crate) const MANAGER: ProcessId = ProcessId(0);
@@ -50,7 +50,6 @@ pub(crate) const MANAGER: ProcessId = ProcessId(0);
 /// participants may already know the first one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct TxnId {
-    /// The client that submitted the transaction.
     pub client: ProcessId,
     /// The client's sequence number for the operation, from 1.
     pub serial: u32,
@@ -116,6 +115,17 @@ impl TxnOutcome {
             Self::Abort => "transaction.outcome.abort",
         }
     }
+
+    /// Returns its name as a fact of a note or a trace.
+    pub(crate) fn fact(self) -> Fact {
+        Fact::Word(self.word())
+    }
+}
+
+impl IntoArg for TxnOutcome {
+    fn into_arg(self) -> Arg {
+        Arg::Word(self.word())
+    }
 }
 
 /// A participant's response to the prepare request.
@@ -144,7 +154,6 @@ impl Vote {
 /// A participant, and the incarnation in which it executed its part. It must not vote yes for work lost in a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Member {
-    /// The participant's node.
     pub id: ProcessId,
     /// The participant's incarnation (boot count).
     pub life: u32,
@@ -157,29 +166,11 @@ pub(crate) enum Directive {
     VoteNo,
 }
 
-impl Directive {
-    /// Parses a directive such as `vote rm2 no`, given the words before and after the node's name.
-    pub(crate) fn parse(keyword: &str, arguments: &[&str]) -> Option<Self> {
-        match (keyword, arguments) {
-            ("vote", ["no"]) => Some(Self::VoteNo),
-            _ => None,
-        }
-    }
-
-    /// Returns the scenario text before and after the node's name.
-    pub(crate) fn text(self) -> (&'static str, String) {
-        match self {
-            Self::VoteNo => ("vote", "no".to_owned()),
-        }
-    }
-}
-
-/// Returns the `txn` fact of a note.
 pub(crate) fn fact(txn: TxnId) -> (&'static str, Fact) {
     ("txn", txn.fact())
 }
 
 /// Returns a count as a named fact of a note.
 pub(crate) fn number(name: &'static str, count: impl TryInto<i64>) -> (&'static str, Fact) {
-    (name, Fact::Number(count.try_into().unwrap_or(i64::MAX)))
+    (name, Fact::count(count))
 }

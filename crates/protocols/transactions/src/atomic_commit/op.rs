@@ -6,23 +6,19 @@ use consistory_kernel::{OpKind, Operation};
 use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{key_value, plain_list};
-use consistory_scene::{Arg, Text, text};
+use consistory_scene::{Text, text};
 use std::fmt;
 use std::rc::Rc;
 
-/// One action of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Action {
-    /// Reads a key.
     Read(Key),
-    /// Sets a key.
     Write(Key, i64),
     /// Adds to a key's value. A key that was never written counts as 0.
     Add(Key, i64),
 }
 
 impl Action {
-    /// Returns the key that the action accesses.
     pub(crate) fn key(self) -> Key {
         match self {
             Self::Read(key) | Self::Write(key, _) | Self::Add(key, _) => key,
@@ -31,10 +27,7 @@ impl Action {
 
     /// Returns whether the action modifies its key.
     pub(crate) fn changes(self) -> bool {
-        match self {
-            Self::Read(_) => false,
-            Self::Write(..) | Self::Add(..) => true,
-        }
+        matches!(self, Self::Write(..) | Self::Add(..))
     }
 
     /// Formats the action for display, without a read's result: `x ?`, `y ← 2`, `z − 10`.
@@ -99,8 +92,8 @@ impl Operation for Transaction {
     /// Generates a transaction on key number `key` and its neighbour, which is at another participant if there are two.
     /// Depending on `kind`, it reads, writes both keys after reading the first, transfers, or adds and reads the sum.
     fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
-        let one = numbered_key(key);
-        let other = numbered_key(key ^ 1);
+        let one = Key::numbered(key);
+        let other = Key::numbered(key ^ 1);
         let amount = value.rem_euclid(10) + 1;
         let actions = match kind {
             OpKind::Read => vec![Action::Read(one), Action::Read(other)],
@@ -114,7 +107,6 @@ impl Operation for Transaction {
 }
 
 impl Transaction {
-    /// The maximum number of actions in a transaction.
     pub(crate) const ACTIONS_MAX: usize = 8;
 
     /// Creates a transaction. Returns `None` if there are no actions or too many.
@@ -122,7 +114,6 @@ impl Transaction {
         (1..=Self::ACTIONS_MAX).contains(&actions.len()).then(|| Self(actions.into()))
     }
 
-    /// Returns the actions, in order.
     pub(crate) fn actions(&self) -> &[Action] {
         &self.0
     }
@@ -264,15 +255,5 @@ pub(crate) fn actions_label(actions: &[Action], length: usize) -> Text {
 
 /// Joins two captions into a list.
 fn both(first: Text, rest: Text) -> Text {
-    let text = text!("diagram.operation.both", first);
-    text.with("rest", Arg::Text(Box::new(rest)))
-}
-
-/// Returns the key with the given number.
-fn numbered_key(number: u32) -> Key {
-    const NAMES: [u8; 6] = *b"xyzuvw";
-    let index = usize::try_from(number).unwrap_or(0) % NAMES.len();
-    let mut padded = [0; 8];
-    padded[0] = NAMES[index];
-    Key(padded)
+    text!("diagram.operation.both", first, rest)
 }

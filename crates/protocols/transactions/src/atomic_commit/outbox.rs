@@ -29,7 +29,6 @@ impl<M> Outbox<M> {
         self.waiting.pop_front()
     }
 
-    /// Returns whether no message is queued.
     pub(crate) fn is_empty(&self) -> bool {
         self.waiting.is_empty()
     }

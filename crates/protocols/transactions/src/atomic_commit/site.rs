@@ -7,11 +7,14 @@ use super::op::{Action, Reply, Transaction};
 use super::placement::Placement;
 use super::store::Store;
 use super::{MANAGER, Member, TxnId, TxnOutcome};
-use consistory_kernel::{Cx, Map, ProcessId, Response, Time, WriteOf, trace};
+use consistory_kernel::{Cx, Map, ProcessId, Response, Time, trace};
 use consistory_protocol_api::Spec;
+use core::hash::Hash;
 
 /// An atomic commit protocol.
-pub(crate) trait CommitProtocol: Spec<Op = Transaction> {
+pub(crate) trait CommitProtocol:
+    Spec<Op = Transaction, Durable = Durable<<Self as CommitProtocol>::Record>>
+{
     /// A record of a node's log.
     type Record: LogRecord;
     /// The state of an undecided transaction at a participant.
@@ -29,10 +32,12 @@ pub(crate) trait CommitProtocol: Spec<Op = Transaction> {
     fn terms(config: &Self::Config, nodes: u16) -> ExecutionConfig;
     /// Returns the protocol's timer for a timeout of the execution phase.
     fn timer(wait: Wait, txn: TxnId) -> Self::Timer;
-    /// Returns the write that records that a client was sent an abort reply.
-    fn refusal(txn: TxnId) -> WriteOf<Self>;
-    /// Converts a message of the execution phase to the protocol's message type.
-    fn message(txn: TxnId, message: ExecutionMessage) -> Self::Message;
+    /// Returns the message that asks a participant to execute `actions`.
+    fn work(txn: TxnId, actions: Vec<Action>) -> Self::Message;
+    /// Returns the response of a participant in incarnation `life`: the values read, or `None` if it aborted.
+    fn worked(txn: TxnId, life: u32, reads: Option<Vec<Option<i64>>>) -> Self::Message;
+    /// Returns the message that tells a participant to abort.
+    fn undo(txn: TxnId) -> Self::Message;
 
     /// Starts the commit protocol at the home node, after every participant has executed its part.
     fn begin_commit(
@@ -72,7 +77,7 @@ pub(crate) trait CommitProtocol: Spec<Op = Transaction> {
     fn tell_client(node: &Self::Node, cx: &mut Cx<'_, Self>, txn: TxnId, reply: Reply) {
         if reply == Reply::Aborted && !Self::site(node).has_just_logged_abort(txn) {
             trace!(cx, "report-abort");
-            cx.persist(Self::refusal(txn));
+            cx.persist(Write::Refused(txn));
         }
         cx.reply(txn.client, txn.serial, Response::Done(reply));
     }
@@ -84,8 +89,7 @@ pub(crate) trait CommitProtocol: Spec<Op = Transaction> {
 }
 
 /// A record of a commit protocol's log.
-pub(crate) trait LogRecord: Clone {
-    /// Returns the record's transaction.
+pub(crate) trait LogRecord: Clone + Hash + 'static {
     fn txn(&self) -> TxnId;
     /// Returns the decision, if this is a decision record.
     fn outcome(&self) -> Option<TxnOutcome>;
@@ -105,7 +109,6 @@ pub(crate) trait UndecidedTxn {
     fn answers(&self, me: ProcessId) -> bool;
 }
 
-/// The settings of the execution phase.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ExecutionConfig {
     /// The assignment of keys to participants.
@@ -147,34 +150,16 @@ pub(crate) enum Wait {
     Lock,
 }
 
-/// A message of the execution phase.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum ExecutionMessage {
-    /// Asks a participant to execute these actions.
-    Do(Vec<Action>),
-    /// A participant's response to `Do`.
-    Done {
-        /// The participant's incarnation (boot count).
-        life: u32,
-        /// The values read, or `None` if the participant aborted.
-        reads: Option<Vec<Option<i64>>>,
-    },
-    /// Tells a participant to abort.
-    Undo,
-}
-
 /// The protocol-independent state of a node: its log, its database and its open transactions.
 #[derive(Clone, Debug, Hash)]
 pub(crate) struct Site<R, T, E = TxnOutcome> {
     /// The node's incarnation (boot count).
     pub life: u32,
-    /// The write-ahead log.
     pub log: Log<R>,
     /// The node's partition of the database.
     pub store: Store,
     /// The transactions in their execution phase for which this is the home node.
     pub running: Map<TxnId, Execution>,
-    /// The client session table.
     pub sessions: Sessions,
     /// The undecided transactions in which the node participates.
     pub parts: Map<TxnId, T>,
@@ -187,8 +172,9 @@ pub(crate) struct Site<R, T, E = TxnOutcome> {
 }
 
 impl<R: LogRecord, T: UndecidedTxn, E: Copy + From<TxnOutcome>> Site<R, T, E> {
-    /// Creates the state of a node that boots from stable storage.
-    pub(crate) fn boot(durable: &Durable<R>) -> Self {
+    /// Starts a new incarnation of a node, from its stable storage.
+    pub(crate) fn boot<P: CommitProtocol<Record = R>>(cx: &mut Cx<'_, P>, durable: &Durable<R>) -> Self {
+        cx.persist(Write::Log(LogWrite::Boot));
         let life = durable.life + 1;
         let mut sessions = Sessions::default();
         for txn in durable.refused.values() {
@@ -207,11 +193,10 @@ impl<R: LogRecord, T: UndecidedTxn, E: Copy + From<TxnOutcome>> Site<R, T, E> {
         }
     }
 
-    /// Appends a record that must be on disk before this step sends anything. Returns the write to persist.
-    #[must_use]
-    pub(crate) fn force(&mut self, record: R) -> Write<R> {
+    /// Forces a record to disk before this step sends anything.
+    pub(crate) fn force<P: CommitProtocol<Record = R>>(&mut self, cx: &mut Cx<'_, P>, record: R) {
         self.happened.push(MonitorEvent::Forced { txn: record.txn() });
-        Write::Log(LogWrite::Force(self.log.force(record)))
+        cx.persist(Write::Log(LogWrite::Force(self.log.force(record))));
     }
 
     /// Tells the checker that the node has decided a transaction in this step.

@@ -1,14 +1,14 @@
 //! Registry metadata shared by the commit protocols: properties, parameter ranges, conditions and metrics.
 
 use super::costs::Costs;
-use super::placement::Placement;
 use super::site::CommitProtocol;
 use super::{Directive, TxnOutcome};
-use consistory_kernel::{MS, ParameterKind, ProcessId, World};
+use consistory_kernel::{MS, ParameterKind, World};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::why::alive;
+use consistory_protocol_api::capabilities::Directives;
 use consistory_protocol_api::metrics::{LiveMetric, SampledMetric};
-use consistory_protocol_api::settings::{SettingEffect, SettingNotes};
+use consistory_protocol_api::settings::SettingEffect;
 use consistory_protocol_api::{Property, Words, names_of, words};
 use consistory_scene::Severity;
 
@@ -98,7 +98,6 @@ macro_rules! commit_properties {
 }
 pub(crate) use commit_properties;
 
-/// The range of a timeout parameter.
 pub(crate) const TIMEOUT: ParameterKind = ParameterKind::Duration(MS, 60_000 * MS);
 
 /// The range of the delay between consecutive messages of a round.
@@ -185,11 +184,17 @@ pub(crate) fn is_quiet<P: CommitProtocol>(world: &World<P>) -> bool {
     })
 }
 
-/// Records the `vote` directives that name a node other than a participant.
-pub(crate) fn note_unused_votes(directives: &[(ProcessId, Directive)], placement: Placement, notes: &mut SettingNotes) {
-    for (node, Directive::VoteNo) in directives {
-        if !placement.has(*node) {
-            notes.directive("vote", *node, SettingEffect::Ignored("transaction.setting.no_participant"));
-        }
+/// Returns the directive with which a scenario forces a vote, as in `vote rm2 no`. Only a participant obeys it.
+pub(crate) const fn directives<P: CommitProtocol>() -> Directives<P> {
+    Directives {
+        keywords: &["vote"],
+        parse: |keyword, arguments, _| matches!((keyword, arguments), ("vote", ["no"])).then_some(Directive::VoteNo),
+        text: |Directive::VoteNo| ("vote", "no".to_owned()),
+        notes: |setup, notes| {
+            let placement = P::terms(&setup.config, setup.nodes).placement;
+            for (node, Directive::VoteNo) in setup.directives.iter().filter(|(node, _)| !placement.has(*node)) {
+                notes.directive("vote", *node, SettingEffect::Ignored("transaction.setting.no_participant"));
+            }
+        },
     }
 }

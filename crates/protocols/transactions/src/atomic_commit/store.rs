@@ -12,7 +12,6 @@ use consistory_kernel::{Map, Set};
 use consistory_protocol_api::blocks::kv::Key;
 use std::collections::VecDeque;
 
-/// A lock mode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Mode {
     /// A read lock, compatible with other read locks.
@@ -21,7 +20,6 @@ pub(crate) enum Mode {
     Exclusive,
 }
 
-/// The lock of a key.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Lock {
     holders: Vec<(TxnId, Mode)>,
@@ -116,7 +114,6 @@ impl Work {
         self.before.iter().map(|(key, _)| *key)
     }
 
-    /// Returns whether the transaction has written `key`.
     pub(crate) fn has_changed(&self, key: Key) -> bool {
         self.changed().any(|changed| changed == key)
     }
@@ -126,12 +123,9 @@ impl Work {
     }
 }
 
-/// A transaction that waits for a lock.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Wait {
-    /// The transaction.
     pub txn: TxnId,
-    /// The key of the lock.
     pub key: Key,
     /// The transactions that it waits for: the lock's holders, and those ahead of it in the queue.
     pub on: Vec<TxnId>,
@@ -177,12 +171,6 @@ impl Store {
             TxnOutcome::Commit => self.commit(txn),
             TxnOutcome::Abort => self.abort(txn),
         }
-    }
-
-    /// Releases the locks of an undecided transaction, in violation of strict two-phase locking. Returns the waiting
-    /// transactions that finish executing as a result.
-    pub(crate) fn unlock(&mut self, txn: TxnId) -> Vec<TxnId> {
-        self.release(txn)
     }
 
     /// Reapplies committed writes from the log.
@@ -242,7 +230,9 @@ impl Store {
         };
     }
 
-    fn release(&mut self, txn: TxnId) -> Vec<TxnId> {
+    /// Releases a transaction's locks, which violates strict two-phase locking if it is undecided. Returns the waiting
+    /// transactions that finish executing as a result.
+    pub(crate) fn release(&mut self, txn: TxnId) -> Vec<TxnId> {
         self.version = self.version.wrapping_add(1);
         let mut granted: Vec<TxnId> = self.locks.values_mut().flat_map(|lock| lock.release(txn)).collect();
         self.locks.retain(|_, lock| !lock.holders.is_empty());
@@ -294,7 +284,6 @@ impl Store {
         self.locks.get(&key)?.holders.iter().map(|(holder, _)| *holder).find(|holder| *holder != txn)
     }
 
-    /// Returns the transactions that wait for a lock.
     pub(crate) fn waits(&self) -> impl Iterator<Item = Wait> {
         self.works.iter().filter_map(move |(txn, work)| {
             let key = work.waits_for?;

@@ -1,11 +1,11 @@
 //! Rendering shared by the commit protocols: node cards, values and locks, logs, and costs.
 
 use super::costs::{Costs, Formula, Term};
-use super::log::{Durable, Log};
+use super::log::Log;
 use super::op::{Action, values_text};
 use super::site::{CommitProtocol, LogRecord};
 use super::store::{Lock, Mode, Store, Wait};
-use super::{TxnId, TxnOutcome};
+use super::{Member, TxnId, TxnOutcome};
 use consistory_kernel::{ProcessId, Set, World};
 use consistory_protocol_api::blocks::cards::{
     arc, data_field, field, plain_card, text_field, timer_fields, word_field,
@@ -14,8 +14,8 @@ use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::why::{names, nodes};
 use consistory_protocol_api::names_of;
 use consistory_scene::{
-    Arg, Card, Cell, Emphasis, Field, LogKind, Matrix, MatrixRow, QuorumProgress, Strip, StripKind, Text, TimerArc,
-    Tone, text,
+    Card, Cell, Emphasis, Field, LogKind, Matrix, MatrixRow, QuorumProgress, Strip, StripKind, Text, TimerArc, Tone,
+    text,
 };
 
 /// The number of log records shown on a card. Older records are only counted.
@@ -29,24 +29,16 @@ pub(crate) const OUTBOX_TIMER_KEY: &str = "transaction.timer.next";
 
 /// The protocol-specific part of rendering nodes, logs and costs.
 pub(crate) trait CommitView: CommitProtocol {
-    /// Returns the protocol-independent part of a node's stable storage.
-    fn disk(disk: &Self::Durable) -> &Durable<Self::Record>;
-    /// Returns the display style of a log record.
     fn look(record: &Self::Record) -> RecordStyle;
-    /// Returns the translation key of a timer.
     fn timer_key(timer: Self::Timer) -> &'static str;
     /// Returns the expected cost of a transaction whose measured cost is `spent`.
     fn formula(world: &World<Self>, measured: &Costs) -> Option<Formula>;
 }
 
-/// The display style of a log record.
 #[derive(Clone, Debug)]
 pub(crate) struct RecordStyle {
-    /// The label of the record's cell.
     pub label: &'static str,
-    /// The colour of the cell.
     pub tone: Tone,
-    /// The description of the record.
     pub title: Text,
 }
 
@@ -83,7 +75,6 @@ pub(crate) fn card<P: CommitView>(
     }
 }
 
-/// Returns the transactions that are open at a node.
 fn open<P: CommitProtocol>(node: &P::Node) -> Set<TxnId> {
     let site = P::site(node);
     let coordinated = P::coordinated(node).into_iter().map(|(txn, _)| txn);
@@ -108,7 +99,6 @@ pub(crate) fn last_decision<P: CommitProtocol>(node: &P::Node) -> Option<TxnOutc
     log.iter_from(log.len().saturating_sub(1)).find_map(|(record, _)| record.outcome())
 }
 
-/// Returns the tone of a decision.
 pub(crate) fn outcome_tone(outcome: TxnOutcome) -> Tone {
     match outcome {
         TxnOutcome::Commit => Tone::Good,
@@ -116,17 +106,9 @@ pub(crate) fn outcome_tone(outcome: TxnOutcome) -> Tone {
     }
 }
 
-/// Returns the label and the translation key of a participant's decision record.
-pub(crate) fn decision_label(outcome: TxnOutcome) -> (&'static str, &'static str) {
-    match outcome {
-        TxnOutcome::Commit => ("c", "transaction.record.commit"),
-        TxnOutcome::Abort => ("a", "transaction.record.abort"),
-    }
-}
-
 /// Renders the log on the disk of a crashed node.
 pub(crate) fn stored<P: CommitView>(disk: &P::Durable) -> Strip {
-    strip::<P>(&Log::recover(&P::disk(disk).log))
+    strip::<P>(&Log::recover(&disk.log))
 }
 
 fn strip<P: CommitView>(log: &Log<P::Record>) -> Strip {
@@ -148,7 +130,7 @@ fn cells<P: CommitView>(log: &Log<P::Record>, before: usize) -> Vec<Cell> {
 pub(super) fn log_of<P: CommitView>(world: &World<P>, id: ProcessId) -> Option<Log<P::Record>> {
     match world.node(id) {
         Some(node) => Some(P::site(node).log.clone()),
-        None => world.disk(id).map(|disk| Log::recover(&P::disk(disk).log)),
+        None => world.disk(id).map(|disk| Log::recover(&disk.log)),
     }
 }
 
@@ -234,8 +216,7 @@ pub(crate) fn running_fields<P: CommitProtocol>(world: &World<P>, node: &P::Node
 pub(crate) fn wait_fields(store: &Store) -> Vec<Field> {
     let field = |wait: Wait| {
         let on: Vec<String> = wait.on.iter().map(|txn| txn.name()).collect();
-        let value = text!("transaction.waits", txn = wait.txn.arg());
-        let value = value.with("key", Arg::Plain(wait.key.to_string())).with("on", Arg::Plain(on.join(", ")));
+        let value = text!("transaction.waits", txn = wait.txn.arg(), key = wait.key.to_string(), on = on.join(", "));
         text_field("transaction.field.waits", value)
     };
     store.waits().map(field).collect()
@@ -278,7 +259,6 @@ fn cost(count: u32, term: Option<&Term>) -> Text {
     }
 }
 
-/// Returns the field for a message's transaction.
 pub(crate) fn txn_field(txn: TxnId) -> Field {
     field("transaction.field.txn", txn.name())
 }
@@ -297,6 +277,10 @@ pub(crate) fn worked_fields(life: u32, reads: Option<&[Option<i64>]>) -> [Field;
 /// Returns the field for a node's incarnation.
 pub(crate) fn life_field(life: u32) -> Field {
     field("transaction.field.life", life)
+}
+
+pub(crate) fn members_field(members: &[Member]) -> Field {
+    field("transaction.field.participants", members.len())
 }
 
 pub(crate) fn decision_field(outcome: TxnOutcome) -> Field {

@@ -99,12 +99,12 @@ pub(crate) fn asks(coordinator: ProcessId) -> Decision {
 /// Explains that a node gets the decision from another. That is a step if the node had to ask for it.
 pub(crate) fn learns(from: ProcessId, outcome: TxnOutcome, has_asked: bool) -> Decision {
     let weight = if has_asked { Weight::Step } else { Weight::Cause };
-    Decision::new(text!("transaction.why.learns", from, outcome = Arg::Word(outcome.word())), weight)
+    Decision::new(text!("transaction.why.learns", from, outcome), weight)
 }
 
 /// Explains that a node applies its own decision to its own part. The node's messages have the decision as their cause.
 pub(crate) fn applies(me: ProcessId, outcome: TxnOutcome) -> Decision {
-    Decision::cause(text!("transaction.why.applies", outcome = Arg::Word(outcome.word()))).for_peer(me)
+    Decision::cause(text!("transaction.why.applies", outcome)).for_peer(me)
 }
 
 /// Says which values the running participants have committed, and which of their writes are undecided.

@@ -3,11 +3,10 @@
 
 use super::checker::{MonitorEvent, Role};
 use super::execution::{Admission, Execution};
-use super::notes;
-use super::op::{Action, Reply, Transaction};
-use super::site::{CommitProtocol, ExecutionMessage, LogRecord, UndecidedTxn, Wait};
+use super::op::{Action, Reply};
+use super::site::{CommitProtocol, LogRecord, UndecidedTxn, Wait};
 use super::why::{self, decides, records};
-use super::{MANAGER, TxnId, TxnOutcome, fact, number};
+use super::{MANAGER, TxnId, TxnOutcome, fact, notes, number};
 use consistory_kernel::{Cx, Fact, ProcessId, Request, Response, trace};
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
@@ -25,7 +24,7 @@ pub(crate) fn on_request<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, 
         return;
     }
     match P::site(node).sessions.admit(client, serial) {
-        Admission::New => execute(node, cx, client, serial, &request.op),
+        Admission::New => execute(node, cx, request),
         Admission::Answered(reply) => {
             because(cx, || Decision::cause(text!("transaction.why.repeats", client)).for_request(client, serial));
             cx.reply(client, serial, Response::Done(reply));
@@ -34,13 +33,8 @@ pub(crate) fn on_request<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, 
     }
 }
 
-fn execute<P: CommitProtocol>(
-    node: &mut P::Node,
-    cx: &mut Cx<'_, P>,
-    client: ProcessId,
-    serial: u32,
-    op: &Transaction,
-) {
+fn execute<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, request: &Request<P>) {
+    let Request { client, serial, ref op, .. } = *request;
     let site = P::site_mut(node);
     let txn = TxnId::new(cx.node_count(), client, serial, site.life);
     let execution = Execution::new(op.clone(), P::terms(cx.config(), cx.node_count()).placement);
@@ -55,17 +49,15 @@ fn execute<P: CommitProtocol>(
     let me = cx.me();
     let local_actions = parts.remove(&me);
     for (participant, actions) in parts {
-        cx.send(participant, P::message(txn, ExecutionMessage::Do(actions)));
+        cx.send(participant, P::work(txn, actions));
     }
     if let Some(actions) = local_actions {
         on_work(node, cx, me, txn, &actions);
     }
 }
 
-/// Arms the timeout of a wait.
 pub(crate) fn arm_timeout<P: CommitProtocol>(cx: &mut Cx<'_, P>, wait: Wait, txn: TxnId) {
-    let timeout = P::terms(cx.config(), cx.node_count()).timeout(wait);
-    cx.set_timer(P::timer(wait, txn), timeout..=timeout);
+    cx.set_timer_after(P::timer(wait, txn), P::terms(cx.config(), cx.node_count()).timeout(wait));
 }
 
 /// Executes a participant's actions until one blocks on a lock.
@@ -143,7 +135,7 @@ fn report<P: CommitProtocol>(
     if home == cx.me() {
         on_worked(node, cx, home, txn, life, reads);
     } else {
-        cx.send(home, P::message(txn, ExecutionMessage::Done { life, reads }));
+        cx.send(home, P::worked(txn, life, reads));
     }
 }
 
@@ -181,8 +173,7 @@ fn begin_commit<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: 
     cx.cancel_timer(P::timer(Wait::Work, txn));
     let members = execution.members();
     let reads = execution.reads();
-    let ids = members.iter().map(|member| member.id).collect();
-    site.happened.push(MonitorEvent::Began { txn, members: ids, delays: cx.message_delays() });
+    site.happened.push(MonitorEvent::Began { txn, members: why::ids(&members), delays: cx.message_delays() });
     P::begin_commit(node, cx, txn, members, reads);
 }
 
@@ -199,7 +190,7 @@ pub(crate) fn abort_execution<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx
             records(cx, &P::site(node).log, txn, || why::applies(me, outcome));
             abort_work(node, cx, txn);
         } else {
-            cx.send(participant, P::message(txn, ExecutionMessage::Undo));
+            cx.send(participant, P::undo(txn));
         }
     }
 }

@@ -25,6 +25,8 @@ pub(super) const TABLES_MAX: usize = 4;
 pub(super) const COLUMNS_MAX: usize = 64;
 /// The greatest number of indexes in a table, as in `MySQL`.
 pub(super) const INDEXES_MAX: usize = 64;
+/// The set of all columns, as bits.
+pub(super) const ALL_COLUMNS: u128 = u128::MAX;
 /// Resolving an expression needs the current time. A table's definition is resolved with this placeholder time.
 const DEFINITION_TIME: u32 = 0;
 
@@ -158,8 +160,7 @@ impl Table {
         let default_key_type =
             if schema.key_type == KeyType::Text { ColumnType(Kind::Text) } else { ColumnType::BIGINT };
         // The declared types of the key column and of the value column, if the schema has any.
-        let declared_types = schema.types.0;
-        let types = declared_types.unwrap_or([default_key_type, ColumnType::BIGINT]);
+        let types = schema.types.0.unwrap_or([default_key_type, ColumnType::BIGINT]);
         let mut definition = TableDefinition::new(schema.table.as_str().into());
         for (name, column_type) in [&schema.key, &schema.value].into_iter().zip(types) {
             let column = ColumnDefinition::new(name.as_str().into(), column_type);
@@ -168,24 +169,14 @@ impl Table {
         definition.sessions = schema.sessions;
         let name = if config.engine == Engine::MySql { "PRIMARY".to_owned() } else { format!("{}_pkey", schema.table) };
         let key = Index { id: IndexId::FIRST, name: name.into(), columns: Positions(vec![0]), is_unique: true };
-        Self {
-            definition,
-            indexes: vec![key],
-            checks: Vec::new(),
-            ignores_case: config.has_innodb_details(),
-            is_short: true,
-        }
+        let ignores_case = config.has_innodb_details();
+        Self { definition, indexes: vec![key], checks: Vec::new(), ignores_case, is_short: true }
     }
 
     /// Resolves the definition of the table at `position` in the catalog.
     fn new(definition: TableDefinition, position: usize, config: &Config) -> Result<Self, Error> {
-        let mut table = Self {
-            definition,
-            indexes: Vec::new(),
-            checks: Vec::new(),
-            ignores_case: config.has_innodb_details(),
-            is_short: false,
-        };
+        let ignores_case = config.has_innodb_details();
+        let mut table = Self { definition, indexes: Vec::new(), checks: Vec::new(), ignores_case, is_short: false };
         table.check_shape()?;
         let primary = table.definition.indexes.iter().find(|index| index.kind == IndexKind::Primary);
         let key = primary.map_or(Ok(Vec::new()), |primary| table.positions(&primary.columns))?;
@@ -245,12 +236,8 @@ impl Table {
         let has_key = ranked.first().is_some_and(|(rank, _)| rank.can_hold_rows(engine));
         let mut indexes = Vec::new();
         if !has_key {
-            indexes.push(Index {
-                id: IndexId::rows_of(position),
-                name: "".into(),
-                columns: Positions(Vec::new()),
-                is_unique: false,
-            });
+            let id = IndexId::rows_of(position);
+            indexes.push(Index { id, name: "".into(), columns: Positions(Vec::new()), is_unique: false });
         }
         for (_, index) in ranked {
             indexes.push(Index { id: IndexId { table: position, position: indexes.len() }, ..index });
@@ -266,15 +253,10 @@ impl Table {
             (Engine::MySql, IndexKind::Primary, _) => "PRIMARY".into(),
             (_, _, Some(name)) => name.clone(),
             // `MySQL` names an index after its first column, and numbers duplicates from 2: `a`, `a_2`, `a_3`.
-            // `count` starts at 1.
-            (Engine::MySql, ..) => unused_name(&index.columns[0], |count| format!("_{}", count + 1), is_taken),
+            (Engine::MySql, ..) => unused_name(&index.columns[0], "_", 2, is_taken),
             (_, IndexKind::Primary, _) => format!("{table}_pkey").into(),
-            (_, IndexKind::Unique, _) => {
-                unused_name(&format!("{table}_{columns}_key"), |count| count.to_string(), is_taken)
-            }
-            (_, IndexKind::Plain, _) => {
-                unused_name(&format!("{table}_{columns}_idx"), |count| count.to_string(), is_taken)
-            }
+            (_, IndexKind::Unique, _) => unused_name(&format!("{table}_{columns}_key"), "", 1, is_taken),
+            (_, IndexKind::Plain, _) => unused_name(&format!("{table}_{columns}_idx"), "", 1, is_taken),
         }
     }
 
@@ -285,19 +267,16 @@ impl Table {
         for check in &self.definition.checks {
             let condition = Resolver::new(self, engine, DEFINITION_TIME).condition(&check.condition)?;
             // `PostgreSQL` includes the column in the name of a constraint on a single column.
-            let column = match only_column(condition.column_mask()) {
-                Some(position) => format!("_{}", self.columns()[position].name),
-                None => String::new(),
-            };
+            let used = condition.column_mask();
+            let only_column = used.is_power_of_two().then(|| &self.columns()[used.trailing_zeros() as usize]);
+            let column = only_column.map_or(String::new(), |column| format!("_{}", column.name));
             let is_taken = |name: &str| checks.iter().any(|(taken, _)| **taken == *name);
             if check.name.is_none() {
                 unnamed += 1;
             }
             let name = check.name.clone().unwrap_or_else(|| match engine {
                 Engine::MySql => format!("{}_chk_{unnamed}", self.name()).into(),
-                Engine::Postgres => {
-                    unused_name(&format!("{}{column}_check", self.name()), |count| count.to_string(), &is_taken)
-                }
+                Engine::Postgres => unused_name(&format!("{}{column}_check", self.name()), "", 1, &is_taken),
             });
             let sorted_position = checks.partition_point(|(other, _)| *other < name);
             checks.insert(sorted_position, (name, condition));
@@ -450,19 +429,13 @@ pub(super) fn has_bit(columns: u128, column: usize) -> bool {
     (columns >> column) & 1 == 1
 }
 
-/// If a set of columns, given as bits, has exactly one column, returns the position of that column.
-fn only_column(columns: u128) -> Option<usize> {
-    let has_one_bit = columns.is_power_of_two();
-    has_one_bit.then_some(columns.trailing_zeros() as usize)
-}
-
-/// Returns `name` if it is free, and otherwise appends the first of `suffix(1)`, `suffix(2)`, … that makes it free.
-fn unused_name(name: &str, suffix: impl Fn(usize) -> String, is_taken: &dyn Fn(&str) -> bool) -> Name {
+/// Returns `name` if it is free. Otherwise appends `separator` and the least number from `first` that makes it free.
+fn unused_name(name: &str, separator: &str, first: usize, is_taken: &dyn Fn(&str) -> bool) -> Name {
     let mut candidate = name.to_owned();
-    let mut count = 0;
+    let mut number = first;
     while is_taken(&candidate) {
-        count += 1;
-        candidate = format!("{name}{}", suffix(count));
+        candidate = format!("{name}{separator}{number}");
+        number += 1;
     }
     candidate.into()
 }

@@ -7,7 +7,7 @@ use super::error::Error;
 use super::language::{ColumnType, Spelling, Statement, Value};
 use super::prepare::Prepared;
 use super::short::{KeyType, Schema, sql};
-use super::terminals::{Line, StatementOutcome, Status};
+use super::terminals::{Line, StatementOutcome, Status, Terminals};
 use super::{DATABASE, Engine, Isolation, Level};
 use consistory_kernel::World;
 use std::collections::BTreeSet;
@@ -58,21 +58,14 @@ pub(super) fn of(world: &World<Isolation>, line: &Line, schema: &Schema) -> Vec<
 
 /// Returns whether the transaction of a line's client is serializable.
 fn is_serializable(world: &World<Isolation>, line: &Line) -> bool {
-    let terminal = world.monitor().terminals.0.clients.get(&line.client);
-    terminal.is_some_and(|terminal| terminal.level == Level::Serializable)
+    Terminals::of(world).clients.get(&line.client).is_some_and(|terminal| terminal.level == Level::Serializable)
 }
 
 fn postgres(world: &World<Isolation>, line: &Line) -> Vec<Caveat> {
     let mut caveats = Vec::new();
-    let terminals = &world.monitor().terminals.0.clients;
-    let has_serializable_rival = terminals.iter().any(|(client, other)| {
-        *client != line.client && other.status == Status::Open && other.level == Level::Serializable
-    });
-    if !world.config().page_locks
-        && line.statement.inserted_rows() > 0
-        && is_serializable(world, line)
-        && has_serializable_rival
-    {
+    let mut others = Terminals::of(world).clients.iter().filter(|(client, _)| **client != line.client);
+    let has_rival = others.any(|(_, other)| other.status == Status::Open && other.level == Level::Serializable);
+    if !world.config().page_locks && line.statement.inserted_rows() > 0 && is_serializable(world, line) && has_rival {
         caveats.push(Caveat::PageLocks);
     }
     let waits_or_has_waited = matches!(
@@ -104,8 +97,7 @@ fn mysql(world: &World<Isolation>, line: &Line, schema: &Schema) -> Vec<Caveat> 
         caveats.push(Caveat::GeneratedKey);
     }
     let condition = statement.scan().and_then(|scan| scan.condition.as_ref());
-    let declared_types = schema.types.0;
-    let has_unsigned_column = declared_types.is_some_and(|types| types.into_iter().any(ColumnType::is_unsigned));
+    let has_unsigned_column = schema.types.0.is_some_and(|types| types.into_iter().any(ColumnType::is_unsigned));
     // Any minus sign in the condition's text counts as a possible subtraction.
     let condition_has_minus = || condition.is_some_and(|condition| condition.text(Spelling::Short).contains('-'));
     if has_unsigned_column && condition_has_minus() {

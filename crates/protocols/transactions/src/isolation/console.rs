@@ -13,11 +13,9 @@ use super::prepare::Prepared;
 use super::results::ResultRow;
 pub use super::short::Schema;
 use super::short::{Insert, sql};
-use super::store::Row;
 use super::terminals::{Line, StatementOutcome, Status, Terminals};
 use super::{DATABASE, Engine, Isolation, caveats};
 use consistory_kernel::{AnyWorld, ProcessId, World};
-use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_scene::Text;
 
 /// The terminals of a run at one instant.
@@ -101,7 +99,7 @@ impl<'a> Console<'a> {
 
     /// Returns whether a client has a transaction that has not ended.
     pub fn is_in_transaction(self, client: ProcessId) -> bool {
-        self.terminals().clients.get(&client).is_some_and(|terminal| terminal.status == Status::Open)
+        Terminals::of(self.0).clients.get(&client).is_some_and(|terminal| terminal.status == Status::Open)
     }
 
     /// Returns whether the next transaction will be T0, which is meant to load the data.
@@ -134,12 +132,8 @@ impl<'a> Console<'a> {
             // Short statements use a built-in table. That table is then the only one, so we can return at once.
             if table.is_short {
                 let rows = versions.iter().filter_map(|version| version.row.as_ref());
-                let to_insert = |row: &Row| {
-                    let key = row[0].clone();
-                    let value = row[1].integer()?;
-                    Some(Insert { key, value, is_upsert: false })
-                };
-                let inserts = rows.filter_map(to_insert);
+                let inserts = rows
+                    .filter_map(|row| Some(Insert { key: row[0].clone(), value: row[1].integer()?, is_upsert: false }));
                 let creation = Statement::Create(self.schema().into());
                 return [creation].into_iter().chain(inserts.map(Statement::Insert)).collect();
             }
@@ -158,13 +152,8 @@ impl<'a> Console<'a> {
             creations.push(Statement::Define(definition.into()));
             if !rows.is_empty() {
                 let verb = Verb::Insert(Insertion { columns: Vec::new(), rows, on_conflict: OnConflict::Fail });
-                let query = Query {
-                    table: table.name().clone(),
-                    verb,
-                    selection: Selection::default(),
-                    outputs: Vec::new(),
-                    until: None,
-                };
+                let (table, selection) = (table.name().clone(), Selection::default());
+                let query = Query { table, verb, selection, outputs: Vec::new(), until: None };
                 insertions.push(Statement::Query(query.into()));
             }
         }
@@ -174,7 +163,7 @@ impl<'a> Console<'a> {
     /// Returns whether the last anomaly is a read skew that resembles a lost update, although every update has taken
     /// effect.
     pub fn has_kept_updates(self) -> bool {
-        self.terminals().has_kept_updates()
+        Terminals::of(self.0).has_kept_updates()
     }
 
     /// Returns whether `InnoDB` has removed a deleted entry from its index.
@@ -184,29 +173,23 @@ impl<'a> Console<'a> {
 
     /// Returns whether this kind of trouble has occurred in the run so far.
     pub fn has_had(self, trouble: Trouble) -> bool {
-        let Unhashed(has_occurred) = self.0.monitor().troubles;
-        has_occurred[trouble as usize]
+        self.0.monitor().troubles.0[trouble as usize]
     }
 
     /// Returns the number of lines that the terminals have recorded so far, to be passed to [`Self::entries_since`]
     /// later.
     pub fn position(self) -> usize {
-        self.terminals().total
+        Terminals::of(self.0).total
     }
 
     /// Returns the entries since an earlier position. Old entries are dropped, but at least the last dozen remain.
     pub fn entries_since(self, position: usize) -> Vec<ConsoleEntry> {
-        let lines = &self.terminals().lines;
+        let lines = &Terminals::of(self.0).lines;
         let schema = self.schema();
         // `position` counts all lines of the run, but the oldest lines have been dropped.
         let new_line_count = self.position().saturating_sub(position);
         let first_new = lines.len().saturating_sub(new_line_count);
         lines.iter().skip(first_new).filter_map(|line| self.entry(line, &schema)).collect()
-    }
-
-    fn terminals(self) -> &'a Terminals {
-        let Unhashed(terminals) = &self.0.monitor().terminals;
-        terminals
     }
 
     fn entry(self, line: &Line, schema: &Schema) -> Option<ConsoleEntry> {
@@ -248,14 +231,10 @@ fn access(prepared: &Prepared, engine: Engine) -> Option<Access> {
     // In `MySQL`, even a full scan counts as using an index if it reads a secondary index.
     let is_secondary_index = !plan.index.is_primary();
     let uses_index = plan.uses_index(prepared) || (engine == Engine::MySql && is_secondary_index);
-    let index = uses_index.then(|| prepared.table.indexes[plan.index.position].name.to_string());
+    let index = uses_index.then(|| prepared.index().name.to_string());
     let searches_rows = !plan.ranges.is_empty() && !prepared.action.is_insert();
-    searches_rows.then(|| Access {
-        index,
-        is_search: plan.is_search(),
-        sorts: !plan.is_ordered,
-        is_extreme: prepared.is_extreme(),
-    })
+    let is_extreme = prepared.is_extreme();
+    searches_rows.then(|| Access { index, is_search: plan.is_search(), sorts: !plan.is_ordered, is_extreme })
 }
 
 /// Converts a stored row to the literals that would insert it.

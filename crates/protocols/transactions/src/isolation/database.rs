@@ -83,7 +83,6 @@ pub(super) enum Event {
     Aborted(TxnId, Option<Error>),
 }
 
-/// The state of the database server.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Database {
     pub(super) store: Store,
@@ -115,32 +114,28 @@ impl Database {
     pub(super) fn begin(&mut self, cx: &mut Cx<'_>, client: ProcessId, first: &Statement) -> TxnId {
         let chosen = if let Statement::Begin(level) = *first { level } else { None };
         let settings = &mut self.session(client).settings.0;
-        // `SET autocommit = 0` sets `is_autocommit_off`.
-        let has_autocommit_off = settings.is_autocommit_off.0;
-        let is_autocommit = !first.is_begin() && !has_autocommit_off;
+        let is_autocommit = !first.is_begin() && !settings.is_autocommit_off.0;
         // `SET TRANSACTION` chooses a level for the next transaction only. That choice is used up now, even if `BEGIN`
         // names another level.
         let next_level = settings.next_level.take();
         let level = cx.config().effective(chosen.or(next_level).or(settings.level));
         let txn = self.take_number(client);
         trace!(cx, "begin", txn, level.choice().name);
-        self.open.insert(
-            txn,
-            Transaction {
-                client,
-                level,
-                is_autocommit,
-                snapshot: None,
-                execution: None,
-                later_level: None,
-                has_queried: false,
-                checks_duplicates: false,
-                possible_waits: Unhashed(0),
-                statement: self.received,
-                age: 0,
-                began_at: Unhashed(self.clock()),
-            },
-        );
+        let transaction = Transaction {
+            client,
+            level,
+            is_autocommit,
+            snapshot: None,
+            execution: None,
+            later_level: None,
+            has_queried: false,
+            checks_duplicates: false,
+            possible_waits: Unhashed(0),
+            statement: self.received,
+            age: 0,
+            began_at: Unhashed(self.clock()),
+        };
+        self.open.insert(txn, transaction);
         self.events.0.push(Event::Began(txn, client, level));
         let level = ("level", Fact::Word(level.choice().label));
         cx.note("isolation.begins", &[("client", Fact::Process(client)), ("txn", Fact::count(txn)), level]);
@@ -164,11 +159,8 @@ impl Database {
     /// Returns a transaction's snapshot, or the one that it would take now.
     pub(super) fn current_snapshot(&self, txn: TxnId) -> Snapshot {
         let Transaction { snapshot, level, .. } = self.open[&txn];
-        snapshot.unwrap_or(Snapshot {
-            owner: txn,
-            commits: self.store.commits,
-            is_dirty: level == Level::ReadUncommitted,
-        })
+        let is_dirty = level == Level::ReadUncommitted;
+        snapshot.unwrap_or(Snapshot { owner: txn, commits: self.store.commits, is_dirty })
     }
 
     /// Returns a transaction's snapshot, and first takes one if it has none.

@@ -41,16 +41,13 @@ impl Database {
     pub(super) fn explain_obstacle(&self, key: &'static str, weight: Weight, request: &Lock) -> Decision {
         let holder = self.locks.blockers(request).first().copied().unwrap_or_default();
         let held = self.locks.obstacles(request).into_iter().find(|held| held.lock.owner == holder);
-        let obstacle = match held {
-            Some(held) if matches!(request.resource, Resource::Insertion(_)) => {
-                text!(
-                    "isolation.why.holds_gap",
-                    lock = self.lock_name(&held.lock),
-                    key = self.key_name(request.resource.key())
-                )
+        let wanted = self.key_name(request.resource.key());
+        let obstacle = match held.map(|held| self.lock_name(&held.lock)) {
+            Some(lock) if matches!(request.resource, Resource::Insertion(_)) => {
+                text!("isolation.why.holds_gap", lock, key = wanted)
             }
-            Some(held) => text!("isolation.why.holds", lock = self.lock_name(&held.lock)),
-            None => text!("isolation.why.queued", key = self.key_name(request.resource.key())),
+            Some(lock) => text!("isolation.why.holds", lock),
+            None => text!("isolation.why.queued", key = wanted),
         };
         let text = text!(key, other = self.name(holder), obstacle);
         Decision { weight, ..self.cause(self.open[&request.owner].client, text) }
@@ -58,13 +55,8 @@ impl Database {
 
     pub(super) fn explain_deadlock(&self, engine: Engine, cycle: &[TxnId], victim: TxnId) -> Decision {
         let requests = self.locks.requests_of(cycle);
-        let edges = waits(&requests).into_iter().map(|edge| {
-            text!(
-                "isolation.why.edge",
-                one = self.name(edge.from),
-                other = self.name(edge.to),
-                key = self.key_name(&edge.key)
-            )
+        let edges = waits(&requests).into_iter().map(|Edge { from, to, key, .. }| {
+            text!("isolation.why.edge", one = self.name(from), other = self.name(to), key = self.key_name(&key))
         });
         let waits = edges.reduce(|one, other| text!("isolation.why.edges", one, other)).expect("a cycle is not empty");
         let key = if engine == Engine::MySql { "isolation.why.lightest" } else { "isolation.why.deadlock" };
@@ -109,10 +101,10 @@ impl Database {
             (.., Some((key, version))) if self.client_of(version.writer).is_some() => {
                 self.explain_version("isolation.why.sees", execution, key, version)
             }
-            _ => self.cause(
-                self.open[&txn].client,
-                text!("isolation.why.reads", level = Arg::Word(execution.level.choice().label)),
-            ),
+            _ => {
+                let level = Arg::Word(execution.level.choice().label);
+                self.cause(self.open[&txn].client, text!("isolation.why.reads", level))
+            }
         };
         let snapshot = match execution.level {
             Level::ReadUncommitted => "isolation.why.snapshot.none",
@@ -150,10 +142,8 @@ impl Database {
             None => text!("isolation.why.no_lock"),
             Some(held) => {
                 let is_short = transaction.is_autocommit || cx.has_mutant(Mutant::ShortLocks);
-                text!(
-                    if is_short { "isolation.why.locks_briefly" } else { "isolation.why.locks" },
-                    lock = self.lock_name(&held.lock)
-                )
+                let key = if is_short { "isolation.why.locks_briefly" } else { "isolation.why.locks" };
+                text!(key, lock = self.lock_name(&held.lock))
             }
         };
         self.cause(transaction.client, text)
@@ -168,8 +158,7 @@ impl Database {
             _ if is_open => "isolation.why.fails",
             _ => "isolation.why.aborts",
         };
-        let [name, _] = error.translation_keys();
-        let decision = self.verdict(client, Weight::Cause, text!(key, error = Arg::Word(name)));
+        let decision = self.verdict(client, Weight::Cause, text!(key, error = Arg::Word(error.name())));
         if *error == Error::Dependencies { decision.uses(client) } else { decision }
     }
 

@@ -1,6 +1,7 @@
 //! What each transaction has read and written, and the dependencies that follow (Adya 1999).
 
 use super::TxnId;
+use super::catalog::ALL_COLUMNS;
 use super::execution::{Change, Execution};
 use super::key::Key;
 use super::language::Statement;
@@ -75,9 +76,8 @@ impl Read {
         }
         // An SQL query uses only the columns that it names. A short statement such as `read x` normally uses the
         // whole row. If the scan reads only a covering index, a short statement also uses only the named columns.
-        let all_columns = u128::MAX;
         let uses_named_columns = matches!(execution.statement, Statement::Query(_)) || scan.plan.is_covering;
-        let used = if uses_named_columns { scan.column_mask() } else { all_columns };
+        let used = if uses_named_columns { scan.column_mask() } else { ALL_COLUMNS };
         Some(Self { scan, seen, is_partial, column_mask: tracks_columns.then_some(used) })
     }
 
@@ -100,7 +100,6 @@ impl Read {
         self.scan.filter.selects(self.row(key))
     }
 
-    /// Returns the selected versions.
     pub(super) fn selected(&self) -> impl Iterator<Item = (&Key, &Version)> {
         self.seen.iter().filter(|(_, version)| self.scan.filter.selects(version.row.as_ref()))
     }
@@ -132,7 +131,6 @@ impl Read {
     }
 }
 
-/// The accesses of one transaction.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Accesses {
     pub(super) reads: Vec<Read>,

@@ -42,7 +42,6 @@ pub(crate) enum Error {
     /// A column cannot store a value.
     Unfit {
         place: Rc<Place>,
-        /// Why the value does not fit.
         misfit: Misfit,
         value: Rc<str>,
     },
@@ -85,6 +84,11 @@ impl Error {
         Self::Refused(sql.as_ref().into())
     }
 
+    /// Returns the translation key of the error's name.
+    pub(super) fn name(&self) -> &'static str {
+        self.translation_keys()[0]
+    }
+
     /// Returns two translation keys: the error's name, and a sentence that gives its cause.
     pub(super) fn translation_keys(&self) -> [&'static str; 2] {
         match self {
@@ -119,14 +123,9 @@ impl Error {
     pub(super) fn text(&self, engine: Engine, statement: &Statement) -> Text {
         match (self.message(engine, statement), self) {
             (Some(message), _) => Text::plain(message),
-            (None, Self::Refused(part)) => {
-                text!("isolation.error.refused_part", sql = part.to_string())
-            }
+            (None, Self::Refused(part)) => text!("isolation.error.refused_part", sql = part.to_string()),
             (None, Self::LongText) => Text::key("isolation.error.long_text"),
-            (None, _) => {
-                let [name, _] = self.translation_keys();
-                Text::key(name)
-            }
+            (None, _) => Text::key(self.name()),
         }
     }
 
@@ -226,8 +225,7 @@ impl Error {
 
 /// Returns `PostgreSQL`'s message for a value that does not fit its column.
 fn postgres_misfit(column_type: ColumnType, misfit: Misfit, value: &str) -> String {
-    let ColumnType(kind) = column_type;
-    let name = match kind {
+    let name = match column_type.0 {
         Kind::Integer { bits, .. } if bits <= 16 => "smallint",
         Kind::Integer { bits, .. } if bits <= 32 => "integer",
         Kind::Integer { .. } => "bigint",
@@ -250,8 +248,7 @@ fn postgres_misfit(column_type: ColumnType, misfit: Misfit, value: &str) -> Stri
 
 /// Returns the start of `MySQL`'s message for a value that does not fit. The caller adds the column and the row.
 fn mysql_misfit(column_type: ColumnType, misfit: Misfit, value: &str) -> String {
-    let ColumnType(kind) = column_type;
-    match (misfit, kind) {
+    match (misfit, column_type.0) {
         (Misfit::TooLarge, _) if column_type.is_text() => "1406 (22001): Data too long".to_owned(),
         (Misfit::TooLarge, _) => "1264 (22003): Out of range value".to_owned(),
         (Misfit::Invalid, Kind::Time { .. }) => format!("1292 (22007): Incorrect datetime value: '{value}'"),

@@ -9,7 +9,7 @@
 
 use super::TxnId;
 use super::appended::Appended;
-use super::catalog::{Catalog, has_bit};
+use super::catalog::{ALL_COLUMNS, Catalog, has_bit};
 use super::execution::Execution;
 use super::key::Key;
 use super::language::{self, Expression, Statement};
@@ -181,11 +181,8 @@ pub(super) fn accesses(execution: &Execution, catalog: &Catalog) -> Vec<Access> 
     let prepared = &execution.prepared;
     let mut accesses = Vec::new();
     let mut add = |key: &Key, row: Option<&Row>, columns: u128, is_write: bool| {
-        accesses.extend(cells(catalog, key, row, columns).into_iter().map(|(key, value)| Access {
-            key,
-            value,
-            is_write,
-        }));
+        let cells = cells(catalog, key, row, columns).into_iter();
+        accesses.extend(cells.map(|(key, value)| Access { key, value, is_write }));
     };
     if prepared.action.is_read() {
         for (key, row) in &execution.rows {
@@ -195,32 +192,22 @@ pub(super) fn accesses(execution: &Execution, catalog: &Catalog) -> Vec<Access> 
             add(key, Some(row), columns, READ);
         }
     }
-    // Sets of columns are bit masks.
-    let assigned =
-        prepared.action.assignments().iter().fold(0, |columns, assignment| columns | (1 << assignment.column));
+    let assigned = prepared.assigned();
     for change in &execution.changes {
         let row_after_change = change.new.row.as_ref();
         let (Some(old_row), Some(new_row)) = (change.old_row(), row_after_change) else {
             // An insertion or a deletion writes all columns.
-            let all_columns = u128::MAX;
-            add(&change.key, row_after_change, all_columns, WRITE);
+            add(&change.key, row_after_change, ALL_COLUMNS, WRITE);
             continue;
         };
         // An assignment such as `n = n + 1` also reads its column. A blind assignment such as `n = 5` reads nothing.
-        let blindly_assigned = prepared.overwritten();
-        let read_columns = assigned & !blindly_assigned;
+        let read_columns = assigned & !prepared.overwritten();
         if read_columns != 0 {
             add(&change.key, Some(old_row), read_columns, READ);
         }
         // An update writes the assigned columns, and any other column whose value has changed.
-        let mut written_columns = assigned;
-        for column in 0..u128::BITS {
-            let column_bit = 1 << column;
-            if !old_row.agrees_with(new_row, column_bit) {
-                written_columns |= column_bit;
-            }
-        }
-        add(&change.key, Some(new_row), written_columns, WRITE);
+        let changed = (0..u128::BITS).map(|column| 1 << column).filter(|bit| !old_row.agrees_with(new_row, *bit));
+        add(&change.key, Some(new_row), changed.fold(assigned, |columns, bit| columns | bit), WRITE);
     }
     accesses
 }
@@ -297,8 +284,7 @@ fn add_answered(
             (Some(current), Action::Read | Action::Lock(_)) => (Some(Value::Number(current)), None),
             (Some(new), Action::Update(_) | Action::Compute(_)) => (None, Some(Value::Number(new))),
             (Some(sum), Action::Add(amount)) => {
-                let before_addition = sum.wrapping_sub(*amount);
-                (Some(Value::Number(before_addition)), Some(Value::Number(sum)))
+                (Some(Value::Number(sum.wrapping_sub(*amount))), Some(Value::Number(sum)))
             }
             (Some(old), Action::Delete) => (Some(Value::Number(old)), Some(Value::Nil)),
         };

@@ -51,10 +51,7 @@ impl Database {
                 Stage::Next => {
                     let Some(values) = new_rows.rows.get(execution.inserted) else { return Ok(()) };
                     execution.inserted += 1;
-                    match self.new_row(cx, execution, new_rows, values)? {
-                        Some(row) => Stage::Proposed(row),
-                        None => Stage::Next,
-                    }
+                    self.new_row(cx, execution, new_rows, values)?.map_or(Stage::Next, Stage::Proposed)
                 }
                 Stage::Proposed(row) => self.propose(cx, execution, new_rows, row)?,
                 Stage::Writing { key, row, first_write } => match self.finish_writes(cx, execution) {
@@ -255,11 +252,8 @@ impl Database {
             self.accept_duplicate(cx, execution, &key, writes_existing_row)?;
         }
         let old = self.store.latest(&key).and_then(|version| version.row.clone());
-        let old = match old {
-            Some(old) if self.store.is_live(existing) => old,
-            // The duplicate has disappeared during a wait.
-            _ => return Ok(Stage::Proposed(row)),
-        };
+        // The duplicate may have disappeared during a wait.
+        let Some(old) = old.filter(|_| self.store.is_live(existing)) else { return Ok(Stage::Proposed(row)) };
         let updated = match &new_rows.resolution {
             Resolution::Update { assignments, condition } => {
                 // The statement's expressions see the existing row's columns, followed by the proposed row's columns.

@@ -6,7 +6,6 @@ use core::fmt;
 use core::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// Identifies an index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct IndexId {
     /// The position of the index's table in the catalog.

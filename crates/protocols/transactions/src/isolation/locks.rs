@@ -162,9 +162,8 @@ impl Locks {
             (Resource::Row(_, Mode::Exclusive), Resource::Row(..)) => true,
             _ => *held == request.resource,
         };
-        self.at(request.resource.key())
-            .iter()
-            .any(|held| held.lock.owner == request.owner && covers(&held.lock.resource))
+        let mut granted = self.at(request.resource.key()).iter();
+        granted.any(|held| held.lock.owner == request.owner && covers(&held.lock.resource))
     }
 
     /// Returns the granted locks that conflict with a request, the oldest first.

@@ -70,7 +70,7 @@ impl Reply {
             let pair = |row: &[language::Value]| (row[key_column].clone(), row[value_column].integer().unwrap_or(0));
             reply.rows = execution.rows.iter().map(|(_, row)| pair(row)).collect();
         } else {
-            let rows = (!prepared.outputs.is_empty()).then(|| results::rows(execution, engine));
+            let rows = (!prepared.outputs.is_empty()).then(|| results::project(execution, &prepared.outputs, engine));
             let accesses = history::accesses(execution, catalog);
             reply.query = Appended(Some(QueryResult { rows, affected: execution.affected, accesses }.into()));
         }

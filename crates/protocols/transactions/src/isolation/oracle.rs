@@ -1,5 +1,6 @@
 //! The end-to-end check of a run: the history checker's verdict on the clients' transactions, and the final rows.
 
+use super::catalog::ALL_COLUMNS;
 use super::history::{cells, single_key};
 use super::language::{Statement, Verb};
 use super::short::Action;
@@ -52,7 +53,7 @@ fn require_last_writes(state: &FinalState<'_, Isolation>) -> Result<(), OracleEr
     if let Some(disk) = state.disk(DATABASE) {
         let catalog = disk.catalog(state.config());
         for (key, version) in disk.rows.iter().filter(|(key, _)| key.index.is_primary()) {
-            stored.extend(cells(&catalog, key, version.row.as_ref(), u128::MAX));
+            stored.extend(cells(&catalog, key, version.row.as_ref(), ALL_COLUMNS));
         }
     }
     for committed in history.operations().iter().filter(|transaction| transaction.returned().is_some()) {

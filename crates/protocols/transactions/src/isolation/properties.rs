@@ -75,6 +75,12 @@ pub(super) struct Evidence {
     pub(super) values: [Option<Row>; 2],
 }
 
+impl Evidence {
+    fn new(txn: TxnId, key: &Key, values: [Option<&Row>; 2]) -> Self {
+        Self { txn, key: key.clone(), values: values.map(Option::<&Row>::cloned) }
+    }
+}
+
 /// Checks the properties, from the statements that the database reports.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
@@ -188,11 +194,7 @@ impl Monitor {
             self.observe_read(execution, &accesses, read, report);
         }
         for change in &execution.changes {
-            let evidence = || Evidence {
-                txn,
-                key: change.key.clone(),
-                values: [change.old_row().cloned(), change.new.row.clone()],
-            };
+            let evidence = || Evidence::new(txn, &change.key, [change.old_row(), change.new.row.as_ref()]);
             if let Some(old) = &change.old {
                 self.check(report, NO_DIRTY_WRITE, !self.open.contains_key(&old.writer), &evidence);
             }
@@ -224,7 +226,7 @@ impl Monitor {
         if level >= Level::ReadCommitted {
             for (key, version) in read.seen.iter() {
                 let committed = self.committed.get(key).and_then(|(_, row)| row.clone());
-                let evidence = || Evidence { txn, key: key.clone(), values: [committed.clone(), version.row.clone()] };
+                let evidence = || Evidence::new(txn, key, [committed.as_ref(), version.row.as_ref()]);
                 self.check(report, NO_DIRTY_READ, !self.open.contains_key(&version.writer), &evidence);
             }
         }
@@ -232,18 +234,11 @@ impl Monitor {
             let are_plain_reads = earlier.scan.action == Action::Read && read.scan.action == Action::Read;
             if level >= Level::RepeatableRead && are_plain_reads {
                 for (key, is_same) in anomalies::repeated(accesses, earlier, read) {
-                    let evidence = || Evidence {
-                        txn,
-                        key: key.clone(),
-                        values: [earlier, read].map(|read| read.row(key).cloned()),
-                    };
+                    let evidence = || Evidence::new(txn, key, [earlier.row(key), read.row(key)]);
                     // At serializable, `MySQL` makes reads repeatable by locks. A read through a secondary index locks
                     // only the data that its result depends on. The rest of the row may change between the reads.
                     let used_secondary_index = !earlier.scan.plan.index.is_primary();
-                    let changes_result = || {
-                        let was_selected = earlier.selects(key);
-                        earlier.is_affected(was_selected, earlier.row(key), read.row(key))
-                    };
+                    let changes_result = || earlier.is_affected(earlier.selects(key), earlier.row(key), read.row(key));
                     let may_change = used_secondary_index && !changes_result();
                     self.check(report, REPEATABLE_READS, is_same || may_change, &evidence);
                 }
@@ -265,15 +260,13 @@ impl Monitor {
         let has_reader_written_key = |edge: &Edge| {
             self.graph.committed.get(&edge.from).is_some_and(|reader| reader.writes.contains_key(&edge.key))
         };
-        if let Some(cycle) = &cycle {
-            self.terminals.0.has_lost_update |= loses_update;
-            self.terminals.0.has_update_after_stale_read =
-                cycle.iter().any(|edge| edge.dependency == Dependency::ReadWrite && has_reader_written_key(edge));
-        }
         if !self.has_weaker_level {
             report.check(SERIALIZABILITY, cycle.is_none(), &[DATABASE]);
         }
         if let Some(cycle) = cycle {
+            self.terminals.0.has_lost_update |= loses_update;
+            self.terminals.0.has_update_after_stale_read =
+                cycle.iter().any(|edge| edge.dependency == Dependency::ReadWrite && has_reader_written_key(edge));
             self.record_trouble(Trouble::NotSerializable);
             let anomaly = anomalies::violated_property(&cycle, loses_update);
             let terminals = &mut self.terminals.0;
@@ -304,7 +297,7 @@ impl Monitor {
         self.terminals.0.crash();
         for (key, (txn, row)) in &self.committed.clone() {
             let stored = disk.rows.get(key).and_then(|version| version.row.clone());
-            let evidence = || Evidence { txn: *txn, key: key.clone(), values: [row.clone(), stored.clone()] };
+            let evidence = || Evidence::new(*txn, key, [row.as_ref(), stored.as_ref()]);
             self.check(report, DURABILITY, stored == *row, &evidence);
         }
     }

@@ -5,7 +5,6 @@ use super::language::{Aggregate, Expression, Operator, Output, Value};
 use super::store::Row;
 use super::{Engine, TxnId};
 
-/// A row of a result.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct ResultRow {
     pub(super) values: Vec<Value>,
@@ -31,12 +30,7 @@ impl ResultRow {
     }
 }
 
-/// Returns the result of a statement that has completed, and whose rows have therefore passed `Prepared::check_outputs`.
-pub(super) fn rows(execution: &Execution, engine: Engine) -> Vec<ResultRow> {
-    project(execution, &execution.prepared.outputs, engine)
-}
-
-/// Evaluates `outputs` for the rows of a completed statement.
+/// Evaluates `outputs` for the rows of a completed statement, which have therefore passed `Prepared::check_outputs`.
 pub(super) fn project(execution: &Execution, outputs: &[Output], engine: Engine) -> Vec<ResultRow> {
     let prepared = &execution.prepared;
     let rows = execution.rows.get(prepared.offset..).unwrap_or_default();
@@ -64,11 +58,8 @@ pub(super) fn project(execution: &Execution, outputs: &[Output], engine: Engine)
         // A row that the statement has changed has the statement's own transaction as its writer.
         let version_read = if prepared.action.is_read() { execution.seen.get(key) } else { None };
         let writer = version_read.map_or(execution.txn, |version| version.writer);
-        ResultRow {
-            values: outputs.iter().map(|output| evaluate(output, row)).collect(),
-            writer: Some(writer),
-            is_pair,
-        }
+        let values = outputs.iter().map(|output| evaluate(output, row)).collect();
+        ResultRow { values, writer: Some(writer), is_pair }
     };
     rows.iter().map(result).collect()
 }
@@ -77,10 +68,7 @@ pub(super) fn project(execution: &Execution, outputs: &[Output], engine: Engine)
 fn aggregate<'a>(function: Aggregate, argument: &Expression, rows: impl Iterator<Item = &'a Row>) -> Value {
     let values = rows.filter_map(|row| argument.evaluate(row).ok()).filter(|value| !value.is_null());
     // Integers are added as decimal numbers, because their sum may need more than 64 bits.
-    let widened = |value: Value| match value.decimal() {
-        Some(number) => Value::Decimal(number),
-        None => value,
-    };
+    let widened = |value: Value| value.decimal().map_or(value, Value::Decimal);
     let result = match function {
         Aggregate::Count => values.count().try_into().ok().map(Value::Integer),
         Aggregate::Sum => sum(values.map(widened)),

@@ -2,7 +2,7 @@
 //!
 //! A "block" is an explicit transaction, from `begin` to `commit` or `rollback`.
 //!
-//! Some fields are wrapped in [`Appended`] or [`Unhashed`]. These wrappers only control how a value is hashed.
+//! Some fields are wrapped in [`Appended`] or `Unhashed`. These wrappers only control how a value is hashed.
 
 use super::appended::Appended;
 use super::catalog::{Catalog, Table};
@@ -15,7 +15,6 @@ use super::short::Schema;
 use super::store::{KeyMap, Store, Version};
 use super::{Config, Cx, Engine, Isolation, Level, TxnId};
 use consistory_kernel::{Fact, Map, Never, ProcessId, Request, Response, Storage, trace};
-use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::decisions::{Weight, because};
 use consistory_scene::text;
 use std::rc::Rc;
@@ -150,8 +149,7 @@ impl Database {
 
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_>, request: &Request<Isolation>) {
         let Request { client, serial, ref op } = *request;
-        let Unhashed(events) = &mut self.events;
-        events.clear();
+        self.events.0.clear();
         trace!(cx, "statement", client);
         let session = self.session(client);
         if serial <= session.serial {
@@ -202,7 +200,7 @@ impl Database {
         {
             because(cx, || self.explain_error(client, error));
         }
-        self.add_event(Event::Responded(client, result.as_ref().err().cloned()));
+        self.events.0.push(Event::Responded(client, result.as_ref().err().cloned()));
         let session = self.session(client);
         let response = match result {
             Ok(reply) => {
@@ -210,19 +208,13 @@ impl Database {
                 Response::Done(Reply { serial: session.serial, ..reply })
             }
             Err(error) => {
-                let [error_name, _cause] = error.translation_keys();
-                cx.note("isolation.fails", &[("client", Fact::Process(client)), ("error", Fact::Word(error_name))]);
+                cx.note("isolation.fails", &[("client", Fact::Process(client)), ("error", Fact::Word(error.name()))]);
                 Response::Failed
             }
         };
         session.response = Some(response.clone());
         cx.reply(client, session.serial, response);
         self.persist_session(cx, client);
-    }
-
-    fn add_event(&mut self, event: Event) {
-        let Unhashed(events) = &mut self.events;
-        events.push(event);
     }
 
     fn persist_session(&mut self, cx: &mut Cx<'_>, client: ProcessId) {
@@ -238,10 +230,8 @@ impl Database {
         if txn.is_none() && !is_aborted && statement.needs_transaction() {
             txn = Some(self.begin(cx, client, statement));
         }
-        let Unhashed(statements_received) = &mut self.received;
-        *statements_received += 1;
-        let statement_number = *statements_received;
-        self.add_event(Event::Received(client, statement.clone(), statement_number));
+        self.received.0 += 1;
+        self.events.0.push(Event::Received(client, statement.clone(), self.received.0));
         let session = self.session(client);
         let Appended(settings) = &mut session.settings;
         let Appended(was_autocommit_off) = settings.is_autocommit_off;

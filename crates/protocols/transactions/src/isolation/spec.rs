@@ -50,11 +50,6 @@ const MATRIX: AnomalyMatrix = AnomalyMatrix::new(
     "isolation.matrix.partly",
 );
 
-/// Returns the monitor's record of the clients' recent statements, which also counts commits, aborts and cycles.
-fn terminals(world: &World<Isolation>) -> &Terminals {
-    &world.monitor().terminals.0
-}
-
 impl Spec for Isolation {
     folder!("isolation");
     const PROPERTIES: &'static [Property] = properties::ROWS;
@@ -96,9 +91,9 @@ impl Spec for Isolation {
         ..Testing::DEFAULT
     };
     const FIGURES: &'static [LiveMetric<Self>] = &[
-        ("cycles", "isolation.metric.cycles", |world| Some(terminals(world).cycles)),
-        ("commits", "isolation.metric.commits", |world| Some(terminals(world).commits)),
-        ("aborts", "isolation.metric.aborts", |world| Some(terminals(world).aborts)),
+        ("cycles", "isolation.metric.cycles", |world| Some(Terminals::of(world).cycles)),
+        ("commits", "isolation.metric.commits", |world| Some(Terminals::of(world).commits)),
+        ("aborts", "isolation.metric.aborts", |world| Some(Terminals::of(world).aborts)),
     ];
 
     fn defaults() -> Setup<Self> {
@@ -114,8 +109,7 @@ impl Spec for Isolation {
         // `page_locks` has no effect in `MySQL`, so the user gets a warning. An imported SQL script gets no warning,
         // because there it was the importer that switched on `page_locks`. The importer also sets `server_details`.
         let is_imported_script = config.server_details;
-        let responsible_parameter = "engine";
-        notes.ignore_if(config.engine == Engine::MySql && !is_imported_script, &["page_locks"], responsible_parameter);
+        notes.ignore_if(config.engine == Engine::MySql && !is_imported_script, &["page_locks"], "engine");
         if (config.engine, config.level) == (Engine::Postgres, Level::ReadUncommitted) {
             notes.adjust("level", "isolation.setting.read_uncommitted");
         }
@@ -139,10 +133,7 @@ impl Spec for Isolation {
         let key_named = |word| parse_key(word, KeyType::Text).map(Key::short);
         let key_and_value_columns =
             world.disk(DATABASE).and_then(|disk| disk.catalog(world.config()).tables[0].key_value_columns());
-        let value_of = |row: &Row| {
-            let [_key_column, value_column] = key_and_value_columns?;
-            row[value_column].integer()
-        };
+        let value_of = |row: &Row| key_and_value_columns.and_then(|[_, value]| row[value].integer());
         match *words {
             ["value", key, value] => {
                 let expected = if value == "nil" { None } else { Some(value.parse().ok()?) };
@@ -152,10 +143,7 @@ impl Spec for Isolation {
             }
             ["blocked", client] => {
                 let client = client_named(client)?;
-                let request = world.node(DATABASE).and_then(|node| {
-                    let txn = node.transaction_of(client)?;
-                    node.locks.awaited_by(txn)
-                });
+                let request = world.node(DATABASE).and_then(|node| node.locks.awaited_by(node.transaction_of(client)?));
                 Some(request.is_some())
             }
             ["sees", client, key, value] => {
@@ -170,7 +158,7 @@ impl Spec for Isolation {
             }
             ["got", client, key, value] => {
                 let value = value.parse().ok()?;
-                let rows = terminals(world).returned(client_named(client)?, &key_named(key)?);
+                let rows = Terminals::of(world).returned(client_named(client)?, &key_named(key)?);
                 Some(rows.into_iter().any(|row| value_of(row) == Some(value)))
             }
             _ => None,

@@ -145,10 +145,7 @@ impl Conflicts {
         }
         // Look for the structure's `in`: a transaction that has a conflict to the pivot.
         let mut candidates = self.0.iter().filter(|(_, member)| member.can_start_structure(&out));
-        let (reader, key) = candidates.find_map(|(txn, member)| {
-            let conflicting_key = member.writers.get(&pivot)?;
-            Some((*txn, conflicting_key.clone()))
-        })?;
+        let (reader, key) = candidates.find_map(|(txn, member)| Some((*txn, member.writers.get(&pivot)?.clone())))?;
         // Each of the two conflicts is given as reader, key and writer.
         Some(Event::Dangerous([(reader, key, pivot), (pivot, out.key, out.writer)]))
     }
@@ -259,10 +256,8 @@ impl Database {
         // A real server wakes a statement just before it marks the blocker as committed. If the statement commits within
         // that moment, and the blocker could be a pivot, the statement fails.
         let may_be_pivot = |other: TxnId| self.conflicts.0.get(&other).is_some_and(|other| !other.readers.is_empty());
-        let is_race = |event: &Event| match event {
-            Event::Committed(other) => readers.contains(other) && may_be_pivot(*other),
-            _ => false,
-        };
+        let is_race =
+            |event: &Event| matches!(event, Event::Committed(other) if readers.contains(other) && may_be_pivot(*other));
         if self.events.0.iter().any(is_race) {
             self.note_race(Caveat::Timing);
         }
@@ -298,10 +293,8 @@ impl Database {
             return Ok(());
         }
         trace!(cx, "ssi-conflict", reader, writer);
-        cx.note(
-            "isolation.conflicts",
-            &[("reader", Fact::count(reader)), ("writer", Fact::count(writer)), ("key", key.fact())],
-        );
+        let facts = [("reader", Fact::count(reader)), ("writer", Fact::count(writer)), ("key", key.fact())];
+        cx.note("isolation.conflicts", &facts);
         let writer_commit = writer_state.commit;
         let conflict_from_writer = writer_state.first_out.clone().filter(|out| reader_state.can_start_structure(out));
         self.conflicts.member(reader).writers.insert(writer, key.clone());
@@ -316,9 +309,8 @@ impl Database {
         let writer_as_pivot =
             conflict_from_writer.map(|out| Event::Dangerous([conflict, (writer, out.key, out.writer)]));
         let structure = match (writer_as_pivot, writer_commit) {
-            (Some(structure), _) => Some(structure),
             (None, Some(commit)) => self.conflicts.add_out(reader, Out { commit, key, writer }),
-            (None, None) => None,
+            (structure, _) => structure,
         };
         let Some(structure) = structure else { return Ok(()) };
         // A writer that has committed can no longer abort.

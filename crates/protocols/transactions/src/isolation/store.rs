@@ -2,7 +2,7 @@
 
 use super::TxnId;
 use super::appended::Appended;
-use super::catalog::has_bit;
+use super::catalog::{ALL_COLUMNS, has_bit};
 use super::key::{Key, Range};
 use super::language::Value;
 use consistory_kernel::{Map, Set};
@@ -47,8 +47,7 @@ impl Deref for Row {
 
 impl PartialEq for Row {
     fn eq(&self, other: &Self) -> bool {
-        let all_fields = u128::MAX;
-        self.agrees_with(other, all_fields)
+        self.agrees_with(other, ALL_COLUMNS)
     }
 }
 
@@ -92,13 +91,7 @@ pub(super) struct Snapshot {
 
 impl Snapshot {
     pub(super) fn sees(self, version: &Version) -> bool {
-        if version.writer == self.owner {
-            return true;
-        }
-        match version.commit {
-            Some(commit) => commit <= self.commits,
-            None => self.is_dirty,
-        }
+        version.writer == self.owner || version.commit.map_or(self.is_dirty, |commit| commit <= self.commits)
     }
 }
 
@@ -183,14 +176,8 @@ impl Store {
     /// Creates an uncommitted version with the next number. It is not stored until [`Self::append`].
     pub(super) fn next_version(&mut self, writer: TxnId, row: Option<Row>) -> Version {
         self.writes += 1;
-        Version {
-            number: self.writes,
-            writer,
-            commit: None,
-            row,
-            moved_to: Appended(None),
-            indexed_at: Unhashed(self.writes),
-        }
+        let number = self.writes;
+        Version { number, writer, commit: None, row, moved_to: Appended(None), indexed_at: Unhashed(number) }
     }
 
     pub(super) fn append(&mut self, key: &Key, version: Version) {

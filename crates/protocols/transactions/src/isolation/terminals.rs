@@ -13,8 +13,8 @@ use super::prepare::Prepared;
 use super::properties::READ_SKEW;
 use super::store::Row;
 use super::summary::Summary;
-use super::{Engine, Level, TxnId};
-use consistory_kernel::{Map, ProcessId};
+use super::{Engine, Isolation, Level, TxnId};
+use consistory_kernel::{Map, ProcessId, World};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -22,7 +22,6 @@ use std::rc::Rc;
 const LINES_MAX: usize = 14;
 /// The number of lines that are kept in a run with SQL, whose scripts are longer.
 const SQL_LINES_MAX: usize = 24;
-/// The transaction T0.
 const SETUP_TXN: TxnId = 0;
 
 /// A line in the diagram's list of statements. Every statement has one. A statement that fails or has waited gets a
@@ -145,6 +144,10 @@ pub(super) fn waits(requests: &[Lock]) -> Vec<Edge> {
 }
 
 impl Terminals {
+    pub(super) fn of(world: &World<Isolation>) -> &Self {
+        &world.monitor().terminals.0
+    }
+
     pub(super) fn record(&mut self, event: &Event, database: &Database, engine: Engine) {
         match *event {
             Event::Began(txn, client, level) => {
@@ -250,17 +253,12 @@ impl Terminals {
     fn add_prepared(&mut self, prepared: &Rc<Prepared>) {
         let Some(line) = self.lines.back_mut() else { return };
         line.prepared = Some(prepared.clone());
-        // `used` is a bit mask of columns. `SELECT *` does not say which columns matter, so only its condition counts.
+        // `SELECT *` does not say which columns matter, so only its condition counts.
         let selects_all_columns = prepared.outputs.len() >= prepared.table.columns().len();
-        let mut used = if selects_all_columns { prepared.condition_column_mask() } else { prepared.column_mask() };
-        for assignment in prepared.action.assignments() {
-            used |= 1 << assignment.column;
-        }
+        let read = if selects_all_columns { prepared.condition_column_mask() } else { prepared.column_mask() };
         let txn = line.txn;
         if !self.is_setup(txn) {
-            let primary_index = prepared.table.key();
-            let table_number = primary_index.id.table;
-            *self.used_columns.entry(table_number).or_default() |= used;
+            *self.used_columns.entry(prepared.table.key().id.table).or_default() |= read | prepared.assigned();
         }
     }
 
@@ -321,10 +319,7 @@ impl Terminals {
             return;
         }
         line.outcome = if has_waited { StatementOutcome::Waited } else { StatementOutcome::Failed };
-        let outcome = match error {
-            Some(error) => StatementOutcome::Error(error.clone()),
-            None => done,
-        };
+        let outcome = error.cloned().map_or(done, StatementOutcome::Error);
         let end = Line { number: None, outcome, ..line.clone() };
         self.push(end);
     }

@@ -2,10 +2,11 @@
 //!
 //! A set of columns is a `u128` in which bit `n` stands for the column at position `n`.
 
-use super::catalog::{Catalog, bits, has_bit};
+use super::catalog::{ALL_COLUMNS, Catalog, bits, has_bit};
 use super::database::Database;
 use super::key::Key;
 use super::store::{Row, Version};
+use super::terminals::Terminals;
 use super::{DATABASE, Isolation, decisions, diagram};
 use consistory_kernel::{ChoiceEnum, ProcessId, World};
 use consistory_protocol_api::blocks::cards::{data_field, first_entries, plain_card, text_field};
@@ -19,8 +20,6 @@ use consistory_scene::{Board, Card, Emphasis, Field, Text};
 const BADGE_ROWS_MAX: usize = 2;
 /// The number of rows that the card has fields for.
 const FIELD_ROWS_MAX: usize = 100;
-/// The set of all columns.
-const ALL_COLUMNS: u128 = u128::MAX;
 
 impl Render for Isolation {
     const NARRATION: Narration<Self> =
@@ -70,7 +69,7 @@ impl Render for Isolation {
 fn run_notes(world: &World<Isolation>, notes: &mut SettingNotes) {
     // Warn if a statement overrides the `level` setting, but only in a run with SQL. A run without SQL may be one
     // of the course's puzzles, and the warning would give away its solution.
-    let terminals = &world.monitor().terminals.0;
+    let terminals = Terminals::of(world);
     if terminals.has_sql && terminals.has_own_level {
         notes.adjust("level", "isolation.setting.own_level");
     }
@@ -84,11 +83,11 @@ pub(super) fn final_rows(world: &World<Isolation>) -> Option<String> {
     let disk = world.disk(DATABASE)?;
     let catalog = disk.catalog(world.config());
     // The monitor records the columns that statements have used in each table since the setup.
-    let used_columns = &world.monitor().terminals.0.used_columns;
+    let used_columns = &Terminals::of(world).used_columns;
     let rows = || disk.rows.iter().filter(|(key, _)| key.index.is_primary());
     // The rows count as few if they would fit into a badge. Counting can stop at the first row too many.
     let has_few_rows = rows().take(BADGE_ROWS_MAX + 1).count() <= BADGE_ROWS_MAX;
-    let is_from_setup = |version: &Version| world.monitor().terminals.0.is_setup(version.writer);
+    let is_from_setup = |version: &Version| Terminals::of(world).is_setup(version.writer);
     let lists_all = has_few_rows || rows().all(|(_, version)| is_from_setup(version));
     let texts = rows().filter(|(_, version)| lists_all || !is_from_setup(version)).map(|(key, version)| {
         let columns = used_columns.get(&key.index.table).copied().unwrap_or(0);
@@ -124,11 +123,10 @@ pub(super) fn row_text(catalog: &Catalog, key: &Key, row: Option<&Row>, columns:
         // Without other columns, show the key itself.
         [] => catalog.value_of(key),
         [only] => row[only].to_string(),
-        _ => shown
-            .iter()
-            .map(|column| format!("{}={}", table.columns()[*column].name, row[*column]))
-            .collect::<Vec<_>>()
-            .join(", "),
+        _ => {
+            let named = shown.iter().map(|column| format!("{}={}", table.columns()[*column].name, row[*column]));
+            named.collect::<Vec<_>>().join(", ")
+        }
     }
 }
 

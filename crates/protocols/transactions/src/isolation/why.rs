@@ -30,11 +30,8 @@ pub(super) fn summary(world: &World<Isolation>) -> (Text, Tone) {
     match &terminals.finding {
         Some(Finding::Anomaly(property)) => {
             let property = &properties::ROWS[usize::from(*property)];
-            let sentence = text!(
-                if terminals.has_kept_updates() { "isolation.note.kept" } else { "isolation.note.anomaly" },
-                name = Arg::Word(property.name)
-            );
-            (sentence.with("definition", Arg::Word(property.says)), Tone::Bad)
+            let key = if terminals.has_kept_updates() { "isolation.note.kept" } else { "isolation.note.anomaly" };
+            (text!(key, name = Arg::Word(property.name), definition = Arg::Word(property.says)), Tone::Bad)
         }
         Some(Finding::Error(txn, error)) => (failure(*txn, error), Tone::Warning),
         None if !database.catalog.declared().is_empty()
@@ -59,8 +56,7 @@ fn waiting(database: &Database, request: &Lock) -> Option<Text> {
     let key =
         if matches!(request.resource, Resource::Insertion(_)) { "isolation.note.gap" } else { "isolation.note.row" };
     let holder = *database.locks.blockers(request).first()?;
-    let sentence = txn_text(key, request.owner).with("holder", number(holder));
-    Some(sentence.with("key", key_arg(&database.catalog, request.resource.key())))
+    Some(text!(key, txn = request.owner, holder, key = key_arg(&database.catalog, request.resource.key())))
 }
 
 /// Says which version a read has seen, and why it has not seen the newer one.

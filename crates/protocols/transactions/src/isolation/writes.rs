@@ -56,8 +56,7 @@ impl Database {
         match &prepared.action {
             Action::Update(assignments) => {
                 let new_row = self.apply_assignments(cx, execution, assignments, row)?;
-                let is_affected = self.update(cx, execution, key, row, new_row)?;
-                if is_affected {
+                if self.update(cx, execution, key, row, new_row)? {
                     execution.affected += 1;
                 }
             }
@@ -95,13 +94,11 @@ impl Database {
         new.truncate(table.columns().len());
         // If the row has changed, set its `ON UPDATE CURRENT_TIMESTAMP` columns, except those that were assigned.
         if new.iter().zip(values).any(|(new, old)| !new.is_identical(old)) {
-            let seconds_since_start = self.clock();
-            let now = Value::Time(Time::after_start(seconds_since_start));
+            let now = Value::Time(Time::after_start(self.clock()));
             for (column, _) in table.columns().iter().enumerate().filter(|(_, definition)| definition.has_update_time) {
                 if assignments.iter().all(|assignment| assignment.column != column) {
                     // `store` needs a row number only for an error message, so any number will do.
-                    let row_number = 1;
-                    new[column] = table.store(column, &now, row_number)?;
+                    new[column] = table.store(column, &now, 1)?;
                 }
             }
         }
@@ -128,11 +125,8 @@ impl Database {
             // `MySQL` skips an update that changes nothing. Report the update to the monitor anyway, since it can still
             // lose another transaction's update.
             let old = self.store.latest(key).cloned();
-            execution.changes.push(Change {
-                key: key.clone(),
-                old,
-                new: self.store.next_version(execution.txn, Some(new)),
-            });
+            let new = self.store.next_version(execution.txn, Some(new));
+            execution.changes.push(Change { key: key.clone(), old, new });
             return Ok(false);
         }
         // Whether the update changes any column of an index. `bits` turns the list of columns into a bit mask.
@@ -230,11 +224,8 @@ impl Database {
         let index = &table.indexes[new.index.position];
         // The error shows the values in the indexed columns, joined by hyphens: `3-alice`.
         let values: Vec<String> = new.values[..index.columns.len()].iter().map(Value::to_string).collect();
-        let error = Error::DuplicateKey {
-            table: table.name().clone(),
-            index: index.name.clone(),
-            entry: values.join("-").into(),
-        };
+        let entry = values.join("-").into();
+        let error = Error::DuplicateKey { table: table.name().clone(), index: index.name.clone(), entry };
         Stop::Duplicate { existing: existing.clone(), error }
     }
 }

@@ -9,7 +9,6 @@ use consistory_kernel::{ProcessId, trace};
 use consistory_protocol_api::blocks::numbers::saturating_u32;
 use consistory_protocol_api::decisions::because;
 
-/// The state of the broker.
 #[derive(Clone, Debug, Hash)]
 pub(crate) struct Broker {
     pub(super) durable: Durable,
@@ -84,8 +83,7 @@ impl Broker {
             // The deliberate bug: use the partitions in turn.
             saturating_u32(self.durable.published())
         } else {
-            let key_bytes = event.key.0;
-            key_bytes.into_iter().map(u32::from).sum()
+            event.key.0.into_iter().map(u32::from).sum()
         };
         number % cx.config().partitions
     }

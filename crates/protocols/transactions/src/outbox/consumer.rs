@@ -15,8 +15,7 @@ use consistory_protocol_api::decisions::because;
 /// transaction. This is the time between the two.
 const SECOND_TRANSACTION_DELAY: Time = 20 * MS;
 
-/// The state of the consumer.
-#[derive(Clone, Debug, Hash)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Consumer {
     pub(super) durable: Durable,
     /// The next offset in each partition. Like the position of a Kafka consumer, it is lost in a crash.
@@ -31,13 +30,7 @@ pub(crate) struct Consumer {
 
 impl Consumer {
     pub(super) fn new(durable: &Durable) -> Self {
-        Self {
-            durable: durable.clone(),
-            next_offsets: Map::new(),
-            volatile_ids: IdTable::default(),
-            postponed: None,
-            skipped: Unhashed(None),
-        }
+        Self { durable: durable.clone(), ..Self::default() }
     }
 
     pub(super) fn on_deliver(&mut self, cx: &mut Cx<'_>, event: Event, position: Position) {
@@ -93,12 +86,9 @@ impl Consumer {
         if keeps_id_in_memory {
             *self.volatile_ids.get_mut(event.id) = true;
         }
+        let is_repeated = || event.is_recent_in(&self.durable.history);
         because(cx, || {
-            if event.is_recent_in(&self.durable.history) {
-                event.step("outbox.why.applies_again")
-            } else {
-                event.cause("outbox.why.applies")
-            }
+            if is_repeated() { event.step("outbox.why.applies_again") } else { event.cause("outbox.why.applies") }
         });
         cx.apply_and_persist(&mut self.durable, Record::Apply { event, stores_id });
         cx.note("outbox.applies", &event.facts());

@@ -9,7 +9,6 @@ use consistory_kernel::{MarkKind, trace};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::decisions::because;
 
-/// The state of the database.
 #[derive(Clone, Debug, Hash)]
 pub(crate) struct Database {
     pub(super) durable: Durable,

@@ -45,11 +45,9 @@ pub(super) fn diagram(world: &World<Outbox>, has_relay: bool) -> Diagram {
         .stage(DATABASE, vec![rows_line(DATABASE_ROWS, disk(DATABASE)), changes_line(world, disk(DATABASE))]);
     let pipeline =
         if has_relay { pipeline.stage(RELAY, vec![memory_line(world, RELAY, relay_heading)]) } else { pipeline.gap() };
+    let logs = (0..world.config().partitions).map(|partition| log_line(world, disk(BROKER), partition));
     let pipeline = pipeline
-        .stage(
-            BROKER,
-            (0..world.config().partitions).map(|partition| log_line(world, disk(BROKER), partition)).collect(),
-        )
+        .stage(BROKER, logs.collect())
         .stage(CONSUMER, vec![rows_line(CONSUMER_ROWS, disk(CONSUMER)), applied_line(world, disk(CONSUMER))]);
     let to_broker: &[_] = if has_outbox { &[(DATABASE, RELAY), (RELAY, BROKER)] } else { &[(SERVICE, BROKER)] };
     // The ids of the clients follow the ids of the nodes.
@@ -61,9 +59,7 @@ pub(super) fn diagram(world: &World<Outbox>, has_relay: bool) -> Diagram {
         .chain(to_broker.iter().copied())
         .chain(active_clients.map(|client| (client, SERVICE)));
     let payloads = in_flight(world).filter_map(|(flight, message)| {
-        let event = message.event()?;
-        let message_name = Text::plain(message.look().name);
-        Some((flight.id, vec![chip(event).tag(message_name)]))
+        Some((flight.id, vec![chip(message.event()?).tag(Text::plain(message.look().name))]))
     });
     // Responses to clients and routine confirmations matter less, so they are drawn as small dots ("receding").
     let responses = world.flights().filter(|flight| matches!(flight.body, Body::Response { .. }));
@@ -216,18 +212,10 @@ fn log_line(world: &World<Outbox>, disk: &Durable, partition: u32) -> PipelineLi
     let tail = Tail::of_log(disk.partitions.get(&partition).map_or(&Chunks::default(), |stored| &stored.log));
     // If the whole log is in view, show a placeholder for an event that never reached the broker.
     let is_whole_log = world.config().partitions == 1 && tail.omitted == 0;
-    let lost = match findings(world).last_lost {
-        Some(event) if is_whole_log && !world.monitor().is_discarded(event) && !tail.events.contains(&event) => {
-            Some(event)
-        }
-        _ => None,
-    };
-    PipelineLine::new(
-        LOG,
-        heading,
-        tail.chips(LOG).chain(lost.map(|event| Chip::plain(event).missing())).collect(),
-        tail.omitted,
-    )
+    let is_missing =
+        |event: &Event| is_whole_log && !world.monitor().is_discarded(*event) && !tail.events.contains(event);
+    let lost = findings(world).last_lost.filter(is_missing).map(|event| Chip::plain(event).missing());
+    PipelineLine::new(LOG, heading, tail.chips(LOG).chain(lost).collect(), tail.omitted)
 }
 
 /// Returns the line with the events that the consumer has applied. A duplicate that it has just skipped is struck out.
@@ -236,10 +224,6 @@ fn applied_line(world: &World<Outbox>, disk: &Durable) -> PipelineLine {
     let skipped = world.node(CONSUMER).and_then(Node::skipped);
     let skipped =
         skipped.map(|event| Chip::plain(event).tone(Tone::Muted).struck().title(Text::key("outbox.line.skipped")));
-    PipelineLine::new(
-        APPLIED,
-        heading("outbox.line.applied"),
-        tail.chips(APPLIED).chain(skipped).collect(),
-        tail.omitted,
-    )
+    let chips = tail.chips(APPLIED).chain(skipped).collect();
+    PipelineLine::new(APPLIED, heading("outbox.line.applied"), chips, tail.omitted)
 }

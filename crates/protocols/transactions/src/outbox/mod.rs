@@ -60,7 +60,6 @@ choices! { Strategy {
     OutboxIdempotent = "outbox-idempotent", "outbox.strategy.outbox_idempotent";
 } }
 
-/// The parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "outbox")]
 pub(crate) struct Config {

@@ -10,7 +10,6 @@ use super::service::Service;
 use super::storage::{Durable, Partition};
 use super::{BROKER, CONSUMER, Cx, DATABASE, Outbox, RELAY, SERVICE, why};
 use consistory_kernel::{Event as Input, ProcessId, Response, trace};
-use consistory_protocol_api::blocks::applied_log::Unhashed;
 
 /// The timeout of a request, after which its sender repeats it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -34,7 +33,6 @@ pub(super) fn send_request(cx: &mut Cx<'_>, to: ProcessId, request: Message, tim
     cx.set_timer_after(timer, cx.config().retry);
 }
 
-/// A running node.
 #[derive(Clone, Debug, Hash)]
 pub(crate) enum Node {
     Database(Database),
@@ -131,7 +129,6 @@ impl Node {
     /// If the node is the consumer and has skipped its last event as a duplicate, returns that event.
     pub(super) fn skipped(&self) -> Option<Event> {
         let Self::Consumer(consumer) = self else { return None };
-        let Unhashed(skipped_event) = consumer.skipped;
-        skipped_event
+        consumer.skipped.0
     }
 }

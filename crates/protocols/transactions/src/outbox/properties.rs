@@ -94,7 +94,6 @@ pub(super) struct Findings {
     pub(super) last_reversal: Option<Reversal>,
 }
 
-/// Checks the properties.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Monitor {
     /// Each node's records as the monitor last observed them. A node's disk may meanwhile have more, if a write was
@@ -201,8 +200,7 @@ impl Monitor {
                     findings.last_reapplied = Some(event);
                 } else if status.commit.is_some() {
                     let delay = time - status.committed_at.0;
-                    let longest_so_far = findings.longest_delay.unwrap_or(0);
-                    findings.longest_delay = Some(longest_so_far.max(delay));
+                    findings.longest_delay = findings.longest_delay.max(Some(delay));
                 }
                 self.check_order(event, report);
             }

@@ -7,7 +7,6 @@ use super::{BROKER, Cx, DATABASE, Mutant};
 use consistory_kernel::{Map, trace};
 use consistory_protocol_api::decisions::because;
 
-/// The state of the relay.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Relay {
     /// The events that the broker has not acknowledged yet. A `Change` message can arrive late, so this may include an

@@ -3,8 +3,7 @@
 use super::event::{Event, Id};
 use super::message::{Message, Tables};
 use super::node::{Timer, send_request};
-use super::why;
-use super::{BROKER, Cx, DATABASE, Mutant, Outbox, Strategy};
+use super::{BROKER, Cx, DATABASE, Mutant, Outbox, Strategy, why};
 use consistory_kernel::{Map, ProcessId, Request, Response, trace};
 use consistory_protocol_api::blocks::register::{Op, Reply};
 use consistory_protocol_api::decisions::because;
@@ -58,7 +57,6 @@ impl Task {
     }
 }
 
-/// The state of the service.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Service {
     pub(super) tasks: Map<Id, Task>,

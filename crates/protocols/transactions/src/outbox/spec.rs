@@ -2,7 +2,7 @@
 
 use super::event::Event;
 use super::properties::Findings;
-use super::{BROKER, CONSUMER, Config, DATABASE, Mutant, Outbox, SERVICE, Strategy, oracle, properties};
+use super::{BROKER, CONSUMER, Config, DATABASE, Mutant, Outbox, SERVICE, oracle, properties};
 use consistory_kernel::{Map, Setup, World};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::capabilities::{SettingResults, Testing};
@@ -19,8 +19,7 @@ pub(super) fn findings(world: &World<Outbox>) -> &Findings {
 /// Returns the rows that a node has stored, or `None` if no node has this name.
 fn rows_on_disk<'a>(world: &'a World<Outbox>, node_name: &str) -> Option<&'a Map<Key, Event>> {
     // With a count of zero, the parser rejects the names of clients.
-    let client_count = 0;
-    let node = names_of(world).parse(client_count, node_name)?;
+    let node = names_of(world).parse(0, node_name)?;
     Some(&world.disk(node)?.rows)
 }
 
@@ -68,9 +67,7 @@ impl Spec for Outbox {
     fn promises_property(setup: &Setup<Self>, property: u8) -> bool {
         let config = &setup.config;
         match property {
-            properties::NO_LOST_EVENT | properties::NO_PHANTOM_EVENT => {
-                matches!(config.strategy, Strategy::Outbox | Strategy::OutboxIdempotent)
-            }
+            properties::NO_LOST_EVENT | properties::NO_PHANTOM_EVENT => config.has_outbox(),
             properties::APPLIED_ONCE | properties::ORDER_PER_KEY => config.is_idempotent(),
             _ => true,
         }

@@ -78,10 +78,7 @@ impl Render for Outbox {
     forward!(violation => diagram::violation);
 
     fn message_fields(message: &Message) -> Vec<Field> {
-        let mut fields = Vec::new();
-        if let Some(contents) = contents(*message) {
-            fields.push(field("outbox.field.contents", contents));
-        }
+        let mut fields = Vec::from_iter(contents(*message).map(|contents| field("outbox.field.contents", contents)));
         if let Some(event) = message.event() {
             fields.push(Field { name: Text::key("outbox.field.id"), value: id_text(event) });
         }

@@ -17,7 +17,6 @@ use consistory_scene::{Text, Tone, text};
 const RECENT_MAX: usize = 64;
 
 impl Event {
-    /// Returns a decision about this event.
     pub(super) fn decision(self, key: &'static str, weight: Weight) -> Decision {
         let text = text!(key, event = key_value(self.key, Some(self.value)));
         Decision::new(text, weight).on_card()
@@ -59,11 +58,8 @@ pub(super) fn requests(request: Message, next: Option<Message>) -> Decision {
 /// Explains the service's response, given its last request.
 pub(super) fn responds(request: Message) -> Decision {
     let Some(event) = request.event() else { return Decision::cause(text!("outbox.why.reads")) };
-    event.cause(if matches!(request, Message::Commit(_, Tables::Both)) {
-        "outbox.why.done"
-    } else {
-        "outbox.why.done_twice"
-    })
+    let is_atomic = matches!(request, Message::Commit(_, Tables::Both));
+    event.cause(if is_atomic { "outbox.why.done" } else { "outbox.why.done_twice" })
 }
 
 /// Compares the rows of the database with those of the consumer.

@@ -4,28 +4,25 @@
 //! proposes in its own instance. An acceptor waits for all the proposals, accepts them in one write and reports them in
 //! one message (§4.3). It reports an aborted vote at once, because that determines the outcome.
 
-use super::PaxosCommit;
 use super::ballot::{Accepted, Ballot, Value, Votes};
 use super::message::{Message, TxnHeader};
 use super::mutants::Mutant;
 use super::node::Node;
-use super::notes;
 use super::record::Record;
-use super::why;
+use super::roles::roles;
+use super::{Cx, notes, why};
 use crate::atomic_commit::log::Log;
 use crate::atomic_commit::site::LogRecord;
 use crate::atomic_commit::why::{decides, records};
 use crate::atomic_commit::{TxnId, fact, number};
-use consistory_kernel::{Cx, Fact, Map, ProcessId, Set, trace};
+use consistory_kernel::{Fact, Map, ProcessId, Set, trace};
 use std::rc::Rc;
 
 /// The number of recent transactions per client that stay in memory. Older ones are read from the log.
 const CACHED_TXNS_PER_CLIENT: u32 = 8;
 
-/// An acceptor's state for one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct AcceptorState {
-    /// The transaction's header.
     pub head: Rc<TxnHeader>,
     /// The highest ballot promised.
     pub promised: Ballot,
@@ -39,14 +36,9 @@ pub(crate) struct AcceptorState {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum AcceptorEvent {
     /// The acceptor promised a ballot.
-    Promised {
-        /// The transaction.
-        txn: TxnId,
-        ballot: Ballot,
-    },
+    Promised { txn: TxnId, ballot: Ballot },
     /// The acceptor accepted values.
     Accepted {
-        /// The transaction.
         txn: TxnId,
         ballot: Ballot,
         /// The value in each instance.
@@ -57,12 +49,9 @@ pub(crate) enum AcceptorEvent {
 impl AcceptorState {
     /// Creates the state of a transaction for which nothing is promised or accepted.
     pub(crate) fn new(head: &Rc<TxnHeader>) -> Self {
-        let accepted = Accepted::new();
-        let pending = Votes::new();
-        Self { head: Rc::clone(head), promised: Ballot::ZERO, accepted, pending }
+        Self { head: Rc::clone(head), promised: Ballot::ZERO, accepted: Accepted::new(), pending: Votes::new() }
     }
 
-    /// Rebuilds the state of a transaction from the log.
     fn from_log(head: &Rc<TxnHeader>, log: &Log<Record>) -> Self {
         let mut acceptance = Self::new(head);
         for (record, _) in log.iter().filter(|(record, _)| record.txn() == head.txn) {
@@ -123,9 +112,9 @@ impl Node {
     }
 
     /// Handles an RM's ballot 0 proposal in its own instance.
-    pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>, rm: ProcessId, value: Value) {
+    pub(super) fn on_vote(&mut self, cx: &mut Cx<'_>, head: &Rc<TxnHeader>, rm: ProcessId, value: Value) {
         trace!(cx, "collect");
-        if !cx.config().roles(cx.node_count()).is_acceptor(cx.me()) || !head.has(rm) {
+        if !roles(cx).is_acceptor(cx.me()) || !head.has(rm) {
             return;
         }
         let facts = [fact(head.txn), ("participant", Fact::Process(rm)), ("value", Fact::Word(value.word()))];
@@ -158,7 +147,7 @@ impl Node {
     }
 
     /// Phase 2b of ballot 0: sends the accepted votes in one message to the leader, or to each RM (§5).
-    fn send_bundle(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>) {
+    fn send_bundle(&mut self, cx: &mut Cx<'_>, head: &Rc<TxnHeader>) {
         let votes = self.acceptance(head).votes();
         let learners: Set<ProcessId> =
             if cx.config().fast { head.ids().chain([head.home]).collect() } else { Set::from([head.leader]) };
@@ -167,7 +156,7 @@ impl Node {
     }
 
     /// Accepts values in memory, and returns the record to log.
-    fn accept(&mut self, cx: &Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>, ballot: Ballot, votes: Votes) -> Record {
+    fn accept(&mut self, cx: &Cx<'_>, head: &Rc<TxnHeader>, ballot: Ballot, votes: Votes) -> Record {
         records(cx, &self.site.log, head.txn, || why::accepts(ballot, &votes));
         self.acceptance(head).accept(ballot, &votes);
         self.events.push(AcceptorEvent::Accepted { txn: head.txn, ballot, votes: votes.clone() });
@@ -175,24 +164,18 @@ impl Node {
     }
 
     /// Forces an accepted record to disk before any message reports it.
-    fn log_accepted(&mut self, cx: &mut Cx<'_, PaxosCommit>, record: Record) {
+    fn log_accepted(&mut self, cx: &mut Cx<'_>, record: Record) {
         if cx.has_mutant(Mutant::ForgetAccepted) {
             self.site.log.write(record);
         } else {
-            self.force(cx, record);
+            self.site.force(cx, record);
         }
     }
 
     /// Phase 1b: promises a ballot unless a higher one is promised, and reports the accepted values.
-    pub(super) fn on_phase_1a(
-        &mut self,
-        cx: &mut Cx<'_, PaxosCommit>,
-        from: ProcessId,
-        head: &Rc<TxnHeader>,
-        ballot: Ballot,
-    ) {
+    pub(super) fn on_phase_1a(&mut self, cx: &mut Cx<'_>, from: ProcessId, head: &Rc<TxnHeader>, ballot: Ballot) {
         let txn = head.txn;
-        if !cx.config().roles(cx.node_count()).is_acceptor(cx.me()) {
+        if !roles(cx).is_acceptor(cx.me()) {
             return;
         }
         if let Some(outcome) = self.known_outcome(txn) {
@@ -218,7 +201,7 @@ impl Node {
 
     /// Promises a ballot, and forces the promise to disk before any message reports it. Pending RM proposals are
     /// accepted first, in the same write, so that the leader learns of them.
-    fn promise(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>, ballot: Ballot) {
+    fn promise(&mut self, cx: &mut Cx<'_>, head: &Rc<TxnHeader>, ballot: Ballot) {
         let forgets = cx.has_mutant(Mutant::ForgetPromise);
         let pending = core::mem::take(&mut self.acceptance(head).pending);
         if !pending.is_empty() {
@@ -233,14 +216,14 @@ impl Node {
         self.acceptance(head).promised = ballot;
         self.events.push(AcceptorEvent::Promised { txn: head.txn, ballot });
         if !forgets {
-            self.force(cx, Record::Promised { head: Rc::clone(head), ballot });
+            self.site.force(cx, Record::Promised { head: Rc::clone(head), ballot });
         }
     }
 
     /// Phase 2b: accepts the values unless a higher ballot is promised.
     pub(super) fn on_phase_2a(
         &mut self,
-        cx: &mut Cx<'_, PaxosCommit>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         head: &Rc<TxnHeader>,
         ballot: Ballot,
@@ -252,7 +235,7 @@ impl Node {
             }
             return;
         }
-        if !cx.config().roles(cx.node_count()).is_acceptor(cx.me()) {
+        if !roles(cx).is_acceptor(cx.me()) {
             return;
         }
         let txn = head.txn;
@@ -275,7 +258,7 @@ impl Node {
     /// Sends a leader a `Nack` if a higher ballot than its own is promised. Returns whether it did.
     fn refuse_if_stale(
         &mut self,
-        cx: &mut Cx<'_, PaxosCommit>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         txn: TxnId,
         ballot: Ballot,

@@ -28,12 +28,6 @@ impl Ballot {
     }
 }
 
-impl Default for Ballot {
-    fn default() -> Self {
-        Self::ZERO
-    }
-}
-
 /// A value that an instance can choose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Value {

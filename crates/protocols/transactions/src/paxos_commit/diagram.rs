@@ -8,14 +8,13 @@
 
 use super::ballot::{Accepted, Ballot, Value, Votes};
 use super::message::{Message, MessageKind};
-use super::notes;
 use super::record::Record;
 use super::roles::Roles;
 use super::view::ballot_text;
-use super::{MANAGER, PaxosCommit, properties};
+use super::{MANAGER, PaxosCommit, notes, properties};
 use crate::atomic_commit::diagram::{
-    CommitDiagram, Content, Doubt, Focus, Kind, Phase, State, bare_label, coordinator, decision_in, decision_label,
-    evidence, seat, work_label, worked_label,
+    CommitDiagram, Content, Doubt, Focus, Kind, Phase, State, bare_label, coordinator, decision_in, evidence, seat,
+    work_label, worked_label,
 };
 use crate::atomic_commit::{TxnId, TxnOutcome};
 use consistory_kernel::{Map, NodeSet, ProcessId, Violation, World};
@@ -72,10 +71,7 @@ impl CommitDiagram for PaxosCommit {
             MessageKind::Phase1a | MessageKind::Phase1b | MessageKind::Nack => Phase::Takeover,
             MessageKind::Earlier | MessageKind::DecisionReq => Phase::Inquiry,
         };
-        let content = match kind {
-            MessageKind::Decision => Content::Decision,
-            _ => Content::Other,
-        };
+        let content = if kind == MessageKind::Decision { Content::Decision } else { Content::Other };
         Some(Kind { name: kind.name(), phase, content })
     }
 
@@ -193,8 +189,7 @@ fn vote_chip(title: &'static str, rm: ProcessId, ballot: Ballot, value: Value) -
         Value::Prepared => seat(rm, "✓").tone(Phase::Accepting.tone()),
         Value::Aborted => seat(rm, "✗").tone(Tone::Bad),
     };
-    let title = text!(title, value = Arg::Word(value.word()));
-    chip.title(title.with("ballot", Arg::Text(Box::new(ballot_text(ballot)))))
+    chip.title(text!(title, value = Arg::Word(value.word()), ballot = ballot_text(ballot)))
 }
 
 /// Describes what an RM in doubt is waiting for.
@@ -232,7 +227,7 @@ fn doubt_of(focus: &Focus<'_, PaxosCommit>, rm: ProcessId) -> Option<Doubt> {
             node_text(key, id).with("round", number(ballot.round)).with("missing", names(world, &unchosen))
         }
         (None, _) if !focus.reaches(rm, MANAGER) => Text::key("paxos-commit.diagram.leaderless"),
-        (_, Some(outcome)) => text!("paxos-commit.diagram.unlearned", outcome = Arg::Word(outcome.word())),
+        (_, Some(outcome)) => text!("paxos-commit.diagram.unlearned", outcome),
         (_, None) => text!("paxos-commit.diagram.open", missing = names(world, &unchosen)),
     }))
 }
@@ -255,7 +250,7 @@ pub(super) fn message_label(world: &World<PaxosCommit>, message: &Message) -> Te
         }
         Message::Phase2a { ballot, votes, .. } if *ballot > Ballot::ZERO => named_text(name, votes_text(world, votes)),
         Message::Phase2a { votes, .. } | Message::Phase2b { votes, .. } => votes_text(world, votes),
-        Message::Decision { outcome, .. } => decision_label(*outcome),
+        Message::Decision { outcome, .. } => Text::key(outcome.word()),
     }
 }
 
@@ -290,9 +285,8 @@ pub(super) fn violation(world: &World<PaxosCommit>, violation: &Violation) -> Op
         properties::PROMISE_KEPT => {
             // An acceptor has taken part in `ballot`, although it had promised the higher ballot `promised`.
             let (ballot, promised) = instances.broken_promise.0?;
-            let argument = |ballot| Arg::Text(Box::new(ballot_text(ballot)));
-            let sentence = node_text("paxos-commit.diagram.broken_promise", *violation.nodes.first()?);
-            let sentence = sentence.with("ballot", argument(ballot)).with("promised", argument(promised));
+            let (node, ballot, promised) = (*violation.nodes.first()?, ballot_text(ballot), ballot_text(promised));
+            let sentence = text!("paxos-commit.diagram.broken_promise", node, ballot, promised);
             // `broken_promise` looks up the two ballots in the sentence, by the names of these arguments.
             broken_promise(Alert::new(sentence), "promised", "ballot")
         }

@@ -9,7 +9,7 @@ use super::mutants::Mutant;
 use super::node::{Node, ParticipantTxn};
 use super::record::Record;
 use super::roles::Layout;
-use super::{Begin, Config, PaxosCommit};
+use super::{Begin, Config, Cx, PaxosCommit};
 use crate::atomic_commit::execution::Execution;
 use crate::atomic_commit::members::execution_members;
 use crate::atomic_commit::op::Reply;
@@ -17,7 +17,7 @@ use crate::atomic_commit::site::{CommitProtocol, ExecutionConfig, UndecidedTxn};
 use crate::atomic_commit::why::{decides, records};
 use crate::atomic_commit::work::{abort_execution, abort_work};
 use crate::atomic_commit::{Member, TxnId, TxnOutcome, fact};
-use consistory_kernel::{Cx, Fact, ProcessId, trace};
+use consistory_kernel::{Fact, ProcessId, trace};
 use consistory_protocol_api::decisions::Decision;
 use consistory_scene::text;
 use std::rc::Rc;
@@ -29,7 +29,7 @@ impl CommitProtocol for PaxosCommit {
 
     execution_members!();
 
-    fn accepts_late_work(cx: &Cx<'_, Self>) -> bool {
+    fn accepts_late_work(cx: &Cx<'_>) -> bool {
         cx.has_mutant(Mutant::AcceptLateWork)
     }
 
@@ -44,7 +44,7 @@ impl CommitProtocol for PaxosCommit {
         }
     }
 
-    fn begin_commit(node: &mut Node, cx: &mut Cx<'_, Self>, txn: TxnId, members: Vec<Member>, reads: Vec<Option<i64>>) {
+    fn begin_commit(node: &mut Node, cx: &mut Cx<'_>, txn: TxnId, members: Vec<Member>, reads: Vec<Option<i64>>) {
         let home = cx.me();
         let leader = match cx.config().begin {
             Begin::Coordinator => home,
@@ -58,7 +58,7 @@ impl CommitProtocol for PaxosCommit {
         }
     }
 
-    fn tells_of_earlier(node: &mut Node, cx: &mut Cx<'_, Self>, home: ProcessId, txn: TxnId) -> bool {
+    fn tells_of_earlier(node: &mut Node, cx: &mut Cx<'_>, home: ProcessId, txn: TxnId) -> bool {
         node.report_earlier_execution(cx, home, txn)
     }
 
@@ -69,7 +69,7 @@ impl CommitProtocol for PaxosCommit {
         site.life == 1 || site.parts.contains_key(&txn) || site.running.get(&txn).is_some_and(has_begun)
     }
 
-    fn answer(node: &mut Node, cx: &mut Cx<'_, Self>, txn: TxnId, reply: Reply) {
+    fn answer(node: &mut Node, cx: &mut Cx<'_>, txn: TxnId, reply: Reply) {
         node.answer(cx, txn, reply);
     }
 
@@ -82,7 +82,7 @@ impl Node {
     /// Reports an earlier execution of the same operation to the home node, if this RM prepared one. That execution
     /// counts whatever its outcome, and `txn` is not begun. Earlier executions that are not prepared are aborted.
     /// Returns whether an earlier execution was reported.
-    fn report_earlier_execution(&mut self, cx: &mut Cx<'_, PaxosCommit>, home: ProcessId, txn: TxnId) -> bool {
+    fn report_earlier_execution(&mut self, cx: &mut Cx<'_>, home: ProcessId, txn: TxnId) -> bool {
         let is_earlier =
             |other: TxnId| other.client == txn.client && other.serial == txn.serial && other.attempt < txn.attempt;
         if txn.attempt < 2 {
@@ -110,7 +110,7 @@ impl Node {
     /// Handles an RM's report of an earlier execution of the same operation: aborts `txn` and adopts the earlier one.
     pub(super) fn on_earlier(
         &mut self,
-        cx: &mut Cx<'_, PaxosCommit>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         txn: TxnId,
         head: &Rc<TxnHeader>,

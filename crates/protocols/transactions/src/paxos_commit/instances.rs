@@ -42,11 +42,7 @@ impl Instances {
         let nodes = u16::try_from(world.nodes.len()).unwrap_or(u16::MAX);
         let quorum = u32::from(world.config.roles(nodes).quorum());
         for event in &node.events {
-            let (txn, ballot) = match event {
-                AcceptorEvent::Promised { txn, ballot } | AcceptorEvent::Accepted { txn, ballot, .. } => {
-                    (*txn, *ballot)
-                }
-            };
+            let (AcceptorEvent::Promised { txn, ballot } | AcceptorEvent::Accepted { txn, ballot, .. }) = *event;
             if let Some(highest) = self.highest_ballots[me.index()].get(&txn) {
                 report.check(PROMISE_KEPT, ballot >= *highest, &[me]);
                 self.broken_promise.0 = self.broken_promise.0.or((ballot < *highest).then_some((ballot, *highest)));
@@ -63,7 +59,7 @@ impl Instances {
         if !highest_ballots.contains_key(&txn) {
             evict_old(highest_ballots, txn);
         }
-        let highest = highest_ballots.entry(txn).or_default();
+        let highest = highest_ballots.entry(txn).or_insert(Ballot::ZERO);
         *highest = (*highest).max(ballot);
     }
 

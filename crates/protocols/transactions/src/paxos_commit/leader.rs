@@ -10,14 +10,13 @@ use super::ballot::{Accepted, Ballot, Value, Votes, chosen, count_of, proposal};
 use super::message::{Message, TxnHeader};
 use super::mutants::Mutant;
 use super::node::Node;
-use super::notes;
 use super::record::Record;
-use super::why;
-use super::{MANAGER, PaxosCommit, Timer};
+use super::roles::roles;
+use super::{Cx, MANAGER, Timer, notes, why};
 use crate::atomic_commit::checker::Role;
 use crate::atomic_commit::why::{applies, decides, learns, records};
 use crate::atomic_commit::{TxnId, TxnOutcome, fact, number};
-use consistory_kernel::{Cx, Fact, Map, MarkKind, ProcessId, Response, Set, trace};
+use consistory_kernel::{Fact, Map, MarkKind, ProcessId, Response, Set, trace};
 use consistory_protocol_api::decisions::{Decision, listed};
 use consistory_scene::text;
 use std::rc::Rc;
@@ -25,9 +24,7 @@ use std::rc::Rc;
 /// A leader's state for an undecided transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct LeaderState {
-    /// The transaction's header.
     pub head: Rc<TxnHeader>,
-    /// The current ballot.
     pub ballot: Ballot,
     /// The highest round seen.
     pub highest: u32,
@@ -68,15 +65,15 @@ impl LeaderState {
 
 impl Node {
     /// Returns the number of acceptors that a leader treats as a majority.
-    pub(super) fn quorum(cx: &Cx<'_, PaxosCommit>) -> u16 {
-        let roles = cx.config().roles(cx.node_count());
+    pub(super) fn quorum(cx: &Cx<'_>) -> u16 {
+        let roles = roles(cx);
         if cx.has_mutant(Mutant::DecideOnMinority) { roles.faults().max(1) } else { roles.quorum() }
     }
 
     /// Handles the home node's request that this node lead the commit.
     pub(super) fn on_begin_commit(
         &mut self,
-        cx: &mut Cx<'_, PaxosCommit>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         head: &Rc<TxnHeader>,
         vote: Option<Value>,
@@ -89,12 +86,7 @@ impl Node {
 
     /// Starts the commit: sends `Prepare` to every RM except the initiator, which is already prepared. In Faster Paxos
     /// Commit, a leader that is not the home node has nothing more to do.
-    pub(super) fn coordinate(
-        &mut self,
-        cx: &mut Cx<'_, PaxosCommit>,
-        head: &Rc<TxnHeader>,
-        begun_by: Option<ProcessId>,
-    ) {
+    pub(super) fn coordinate(&mut self, cx: &mut Cx<'_>, head: &Rc<TxnHeader>, begun_by: Option<ProcessId>) {
         trace!(cx, "begin");
         let me = cx.me();
         let txn = head.txn;
@@ -108,8 +100,7 @@ impl Node {
         decides(cx, txn, || Decision::cause(text!("paxos-commit.why.begins", nodes = listed(head.ids()))));
         if !cx.config().fast || head.home == me {
             self.leading.insert(txn, LeaderState::new(head));
-            let timeout = cx.config().vote_timeout;
-            cx.set_timer(Timer::Ballot(txn), timeout..=timeout);
+            cx.set_timer_after(Timer::Ballot(txn), cx.config().vote_timeout);
         }
         for id in head.ids().filter(|id| *id != me && Some(*id) != begun_by) {
             self.send_staggered(cx, id, Message::Prepare { head: Rc::clone(head) });
@@ -122,7 +113,7 @@ impl Node {
     }
 
     /// Becomes the leader of a transaction and starts a new ballot, to learn or make the decision.
-    pub(super) fn take_over(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>) {
+    pub(super) fn take_over(&mut self, cx: &mut Cx<'_>, head: &Rc<TxnHeader>) {
         let txn = head.txn;
         if self.leading.contains_key(&txn) {
             return;
@@ -136,7 +127,7 @@ impl Node {
     }
 
     /// Starts a higher ballot after the current one timed out.
-    pub(super) fn on_ballot_timeout(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId) {
+    pub(super) fn on_ballot_timeout(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         let Some(lead) = self.leading.get(&txn) else { return };
         let answered = number("answered", lead.answered().len());
         decides(cx, txn, || why::times_out(cx, lead));
@@ -150,7 +141,7 @@ impl Node {
     }
 
     /// Phase 1a: starts a ballot in every instance, higher than any that this leader has seen.
-    fn begin_ballot(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId) {
+    fn begin_ballot(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         let promised = self.ballots.get(&txn).map_or(0, |acceptance| acceptance.promised.round);
         let life = self.site.life;
         let Some(lead) = self.leading.get_mut(&txn) else { return };
@@ -165,7 +156,7 @@ impl Node {
         cx.note("paxos-commit.begins_ballot", &[fact(txn), round_fact]);
         let timeout = cx.config().ballot_timeout;
         cx.set_timer(Timer::Ballot(txn), timeout..=timeout.saturating_mul(2));
-        let acceptors: Vec<ProcessId> = cx.config().roles(cx.node_count()).acceptors().collect();
+        let acceptors: Vec<ProcessId> = roles(cx).acceptors().collect();
         self.broadcast(cx, &acceptors, &Message::Phase1a { head, ballot });
     }
 
@@ -173,7 +164,7 @@ impl Node {
     /// chosen, or aborted if none can have been.
     pub(super) fn on_phase_1b(
         &mut self,
-        cx: &mut Cx<'_, PaxosCommit>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         txn: TxnId,
         ballot: Ballot,
@@ -206,19 +197,12 @@ impl Node {
         let prepared = number("prepared", count_of(&votes, Value::Prepared));
         let aborted = number("aborted", count_of(&votes, Value::Aborted));
         cx.note("paxos-commit.proposes", &[fact(txn), round, prepared, aborted]);
-        let acceptors: Vec<ProcessId> = cx.config().roles(cx.node_count()).acceptors().collect();
+        let acceptors: Vec<ProcessId> = roles(cx).acceptors().collect();
         self.broadcast(cx, &acceptors, &Message::Phase2a { head, ballot, votes });
     }
 
     /// Handles an acceptor's accepted values, as a leader or, in ballot 0, as an RM.
-    pub(super) fn on_phase_2b(
-        &mut self,
-        cx: &mut Cx<'_, PaxosCommit>,
-        from: ProcessId,
-        txn: TxnId,
-        ballot: Ballot,
-        votes: &Votes,
-    ) {
+    pub(super) fn on_phase_2b(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId, ballot: Ballot, votes: &Votes) {
         trace!(cx, "phase-2b");
         let quorum = Self::quorum(cx);
         if let Some(lead) = self.leading.get_mut(&txn).filter(|lead| lead.ballot == ballot)
@@ -239,14 +223,7 @@ impl Node {
 
     /// Records that an acceptor has promised a higher ballot, so that the next ballot exceeds it. The leader waits for
     /// its timeout before it retries, in case the other leader finishes.
-    pub(super) fn on_nack(
-        &mut self,
-        cx: &mut Cx<'_, PaxosCommit>,
-        from: ProcessId,
-        txn: TxnId,
-        ballot: Ballot,
-        promised: Ballot,
-    ) {
+    pub(super) fn on_nack(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId, ballot: Ballot, promised: Ballot) {
         trace!(cx, "on-nack");
         let Some(lead) = self.leading.get_mut(&txn) else { return };
         trace!(cx, "note-ballot");
@@ -262,7 +239,7 @@ impl Node {
     /// After a ballot above 0, also notifies the other candidates, so that they need not lead, and replies to the
     /// client of a committed transaction, whose home node may be down. Only the home node may report an abort to the
     /// client, because it may be executing the operation again.
-    fn decide(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, outcome: TxnOutcome) {
+    fn decide(&mut self, cx: &mut Cx<'_>, txn: TxnId, outcome: TxnOutcome) {
         let Some(LeaderState { head, ballot, .. }) = self.leading.remove(&txn) else { return };
         let me = cx.me();
         let is_raised = ballot > Ballot::ZERO;
@@ -276,7 +253,7 @@ impl Node {
         self.finish(cx, txn, outcome);
         let mut targets: Set<ProcessId> = Set::new();
         if is_raised {
-            targets.extend(cx.config().roles(cx.node_count()).candidates());
+            targets.extend(roles(cx).candidates());
             targets.insert(head.home);
         }
         if is_raised || !cx.config().fast {
@@ -298,7 +275,7 @@ impl Node {
     }
 
     /// Stops leading a decided transaction.
-    fn finish(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, outcome: TxnOutcome) {
+    fn finish(&mut self, cx: &mut Cx<'_>, txn: TxnId, outcome: TxnOutcome) {
         cx.cancel_timer(Timer::Ballot(txn));
         self.led.end(txn, outcome);
         // The record is not forced, because the decision can be recovered from the acceptors.
@@ -307,24 +284,17 @@ impl Node {
     }
 
     /// Handles a decision from another leader, or in response to a decision request.
-    pub(super) fn on_decision(
-        &mut self,
-        cx: &mut Cx<'_, PaxosCommit>,
-        from: ProcessId,
-        txn: TxnId,
-        outcome: TxnOutcome,
-    ) {
+    pub(super) fn on_decision(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId, outcome: TxnOutcome) {
         trace!(cx, "on-decision");
         self.follow(cx, from);
         if let Some(lead) = self.leading.remove(&txn) {
-            let facts = [("from", Fact::Process(from)), ("outcome", Fact::Word(outcome.word()))];
-            cx.note(notes::NEED_NOT_LEAD, &[fact(txn), facts[0], facts[1]]);
+            cx.note(notes::NEED_NOT_LEAD, &[fact(txn), ("from", Fact::Process(from)), ("outcome", outcome.fact())]);
             records(cx, &self.site.log, txn, || learns(from, outcome, false));
             self.finish(cx, txn, outcome);
             if lead.head.home == cx.me() {
                 self.answer(cx, txn, lead.head.reply(outcome));
             }
-        } else if cx.config().roles(cx.node_count()).is_candidate(cx.me()) {
+        } else if roles(cx).is_candidate(cx.me()) {
             self.led.end(txn, outcome);
         }
         self.on_participant_decision(cx, from, txn, outcome);

@@ -11,7 +11,6 @@ use std::rc::Rc;
 /// can lead.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct TxnHeader {
-    /// The transaction.
     pub txn: TxnId,
     /// The home node, which executed the transaction and replies to its client.
     pub home: ProcessId,
@@ -53,17 +52,11 @@ impl TxnHeader {
 pub(crate) enum Message {
     /// Asks a participant to execute its part of a transaction.
     #[message(filled('W', Circle), says = "transaction.says.work", bytes = 30 + 17 * actions.len())]
-    Work {
-        /// The transaction.
-        txn: TxnId,
-        /// The actions to execute.
-        actions: Vec<Action>,
-    },
+    Work { txn: TxnId, actions: Vec<Action> },
     /// The response to `Work`.
     #[message(hollow('W', Circle), name = "WorkDone", alias = "Worked", says = "transaction.says.worked")]
     #[message(bytes = 35 + 9 * reads.as_ref().map_or(0, Vec::len))]
     Worked {
-        /// The transaction.
         txn: TxnId,
         /// The RM's incarnation (boot count).
         life: u32,
@@ -84,28 +77,19 @@ pub(crate) enum Message {
     /// The home node asks the leader to commit a transaction.
     #[message(filled('B', Square), bytes = 21 + head.size())]
     BeginCommit {
-        /// The transaction's header.
         head: Rc<TxnHeader>,
         /// The sender's proposal as an RM, if the leader is one of the acceptors.
         vote: Option<Value>,
     },
     /// The leader asks an RM to prepare.
     #[message(filled('P', Square), bytes = 20 + head.size())]
-    Prepare {
-        /// The transaction's header.
-        head: Rc<TxnHeader>,
-    },
+    Prepare { head: Rc<TxnHeader> },
     /// A leader begins a ballot in every instance of a transaction.
     #[message(filled('1', Square), bytes = 30 + head.size())]
-    Phase1a {
-        /// The transaction's header.
-        head: Rc<TxnHeader>,
-        ballot: Ballot,
-    },
+    Phase1a { head: Rc<TxnHeader>, ballot: Ballot },
     /// An acceptor promises not to accept anything in a lower ballot.
     #[message(hollow('1', Square), bytes = 40 + 13 * accepted.len())]
     Phase1b {
-        /// The transaction.
         txn: TxnId,
         ballot: Ballot,
         /// The value and ballot last accepted in each instance.
@@ -114,7 +98,6 @@ pub(crate) enum Message {
     /// A request to accept: from an RM for its own instance in ballot 0, or from a leader for all instances.
     #[message(filled('2', Circle), bytes = 30 + head.size() + 3 * votes.len())]
     Phase2a {
-        /// The transaction's header.
         head: Rc<TxnHeader>,
         ballot: Ballot,
         /// The proposed value in each instance.
@@ -123,7 +106,6 @@ pub(crate) enum Message {
     /// An acceptor has accepted the values.
     #[message(hollow('2', Circle), bytes = 40 + 3 * votes.len())]
     Phase2b {
-        /// The transaction.
         txn: TxnId,
         ballot: Ballot,
         /// The accepted value in each instance.
@@ -132,7 +114,6 @@ pub(crate) enum Message {
     /// An acceptor has promised a higher ballot.
     #[message(hollow('N', Diamond), bytes = 50)]
     Nack {
-        /// The transaction.
         txn: TxnId,
         /// The rejected ballot.
         ballot: Ballot,
@@ -141,18 +122,10 @@ pub(crate) enum Message {
     },
     /// Commit or Abort: the decision, from any node that knows it.
     #[message(filled('D', Diamond), says = "transaction.says.decision", bytes = 31)]
-    Decision {
-        /// The transaction.
-        txn: TxnId,
-        /// The decision.
-        outcome: TxnOutcome,
-    },
+    Decision { txn: TxnId, outcome: TxnOutcome },
     /// A prepared RM requests the decision.
     #[message(filled('?', Triangle), bytes = 20 + head.size())]
-    DecisionReq {
-        /// The transaction's header.
-        head: Rc<TxnHeader>,
-    },
+    DecisionReq { head: Rc<TxnHeader> },
 }
 
 impl Message {
@@ -161,7 +134,6 @@ impl Message {
         Self::Phase2a { head: Rc::clone(head), ballot: Ballot::ZERO, votes: Votes::from([(rm, value)]) }
     }
 
-    /// Returns the transaction that the message refers to.
     pub(crate) fn txn(&self) -> TxnId {
         match self {
             Self::Work { txn, .. }
@@ -179,7 +151,6 @@ impl Message {
         }
     }
 
-    /// Returns the message's ballot, if it has one.
     pub(crate) fn ballot(&self) -> Option<Ballot> {
         match self {
             Self::Phase1a { ballot, .. }

@@ -13,15 +13,13 @@
 //! - `execution` connects the protocol to [`crate::atomic_commit`], which provides the execution phase,
 //!   locks, logs and cost counting. [`formula`] gives the expected costs.
 //! - [`properties`] and [`instances`] check a run, and [`mutants`] disables rules.
-//! - `view`, `diagram` and `inspector` render, `why` words decisions, and `spec` describes the protocol to the
-//!   registry.
+//! - `view` and `diagram` render, `why` words decisions, and `spec` describes the protocol to the registry.
 
 pub(crate) mod acceptor;
 pub(crate) mod ballot;
 mod diagram;
 mod execution;
 pub(crate) mod formula;
-mod inspector;
 pub(crate) mod instances;
 pub(crate) mod leader;
 pub(crate) mod message;
@@ -42,7 +40,7 @@ mod why;
 use crate::atomic_commit::TxnId;
 use crate::atomic_commit::op::Transaction;
 use crate::atomic_commit::spec::{STAGGER, TIMEOUT};
-use consistory_kernel::{ClientRules, Cx, Event, MS, Parameter, Protocol, Time, choices};
+use consistory_kernel::{ClientRules, Event, MS, Parameter, Protocol, Time, choices};
 use consistory_protocol_api::Parameters;
 use message::Message;
 use mutants::Mutant;
@@ -58,9 +56,10 @@ consistory_protocol_api::register!(PaxosCommit);
 /// The maximum number of faults that a run can be configured to tolerate.
 pub(crate) const FAULTS_MAX: u32 = 2;
 
-/// The protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct PaxosCommit;
+
+type Cx<'a> = consistory_kernel::Cx<'a, PaxosCommit>;
 
 /// The parameters, identical on every node. The layout is fixed before the run starts.
 #[derive(Clone, Debug, PartialEq, Eq, Parameters)]
@@ -115,18 +114,11 @@ choices! { Begin {
 } }
 
 impl Config {
-    /// Returns the default configuration: separate nodes for each role, F = 1, and timeouts of a few round trips.
-    pub(crate) fn usual() -> Self {
-        Self::default()
-    }
-
-    /// Returns the roles in a cluster of `nodes` nodes.
     pub(crate) fn roles(&self, nodes: u16) -> Roles {
         Roles::new(nodes, self.layout, self.faults)
     }
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     /// The home node waits for its RMs to execute their parts.
@@ -158,11 +150,11 @@ impl Protocol for PaxosCommit {
     const DECIDED: Option<u8> = Some(crate::atomic_commit::checker::COMMITTED);
     const CLIENTS: ClientRules<Self> = ClientRules { has_one_server: true, ..ClientRules::DEFAULT };
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
+    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
 
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
+    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
         node.step(cx, event);
     }
 

@@ -5,14 +5,14 @@ use super::ballot::Votes;
 use super::leader::LeaderState;
 use super::message::{Message, TxnHeader};
 use super::record::Record;
-use super::{PaxosCommit, Timer};
+use super::{Cx, PaxosCommit, Timer};
 use crate::atomic_commit::checker::MonitorEvent;
 use crate::atomic_commit::execution::{Admission, RecentTxns};
 use crate::atomic_commit::op::Reply;
 use crate::atomic_commit::outbox::Outbox;
 use crate::atomic_commit::site::{CommitProtocol, Site, UndecidedTxn};
 use crate::atomic_commit::{TxnId, TxnOutcome, work};
-use consistory_kernel::{Cx, Event, Map, ProcessId, trace};
+use consistory_kernel::{Event, Map, ProcessId, trace};
 use std::rc::Rc;
 
 /// A running node. The fields of roles that it does not have stay empty.
@@ -45,7 +45,6 @@ pub(crate) struct ParticipantTxn {
     pub home: ProcessId,
     /// The transaction's header, once the commit has begun.
     pub head: Option<Rc<TxnHeader>>,
-    /// The RM's progress.
     pub phase: Phase,
     /// The values that each acceptor has accepted in ballot 0. Used only in Faster Paxos Commit.
     pub told: Map<ProcessId, Votes>,
@@ -92,8 +91,7 @@ impl ParticipantTxn {
 }
 
 impl Node {
-    /// Handles one event.
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, PaxosCommit>, event: Event<PaxosCommit>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<PaxosCommit>) {
         self.site.happened.clear();
         self.events.clear();
         self.has_raised = false;
@@ -104,7 +102,7 @@ impl Node {
         }
     }
 
-    fn on_message(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, message: Message) {
+    fn on_message(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: Message) {
         match message {
             Message::Work { txn, actions } => work::on_work(self, cx, from, txn, &actions),
             Message::Worked { txn, life, reads } => work::on_worked(self, cx, from, txn, life, reads),
@@ -121,7 +119,7 @@ impl Node {
         }
     }
 
-    fn on_timer(&mut self, cx: &mut Cx<'_, PaxosCommit>, timer: Timer) {
+    fn on_timer(&mut self, cx: &mut Cx<'_>, timer: Timer) {
         match timer {
             Timer::Work(txn) => work::on_work_timeout(self, cx, txn),
             Timer::Request(txn) => work::on_request_timeout(self, cx, txn),
@@ -132,14 +130,8 @@ impl Node {
         }
     }
 
-    /// Forces a record to disk before this step sends anything.
-    pub(super) fn force(&mut self, cx: &mut Cx<'_, PaxosCommit>, record: Record) {
-        let write = self.site.force(record);
-        cx.persist(write);
-    }
-
     /// Sends and counts a message of the commit protocol. A message to this node is handled at once and not counted.
-    pub(super) fn send(&mut self, cx: &mut Cx<'_, PaxosCommit>, to: ProcessId, message: Message) {
+    pub(super) fn send(&mut self, cx: &mut Cx<'_>, to: ProcessId, message: Message) {
         if to == cx.me() {
             self.on_message(cx, to, message);
         } else {
@@ -149,18 +141,18 @@ impl Node {
     }
 
     /// Sends one message of a round, through the outbox if rounds are staggered.
-    pub(super) fn send_staggered(&mut self, cx: &mut Cx<'_, PaxosCommit>, to: ProcessId, message: Message) {
+    pub(super) fn send_staggered(&mut self, cx: &mut Cx<'_>, to: ProcessId, message: Message) {
         let stagger = cx.config().stagger;
         let is_at_once = to == cx.me() || stagger == 0 && self.outbox.is_empty();
         if is_at_once {
             self.send(cx, to, message);
         } else if self.outbox.push(to, message) {
-            cx.set_timer(Timer::Outbox, stagger..=stagger);
+            cx.set_timer_after(Timer::Outbox, stagger);
         }
     }
 
     /// Sends a message to several nodes. This node comes last, because handling the message may end the transaction.
-    pub(super) fn broadcast(&mut self, cx: &mut Cx<'_, PaxosCommit>, to: &[ProcessId], message: &Message) {
+    pub(super) fn broadcast(&mut self, cx: &mut Cx<'_>, to: &[ProcessId], message: &Message) {
         let me = cx.me();
         for id in to.iter().filter(|id| **id != me) {
             self.send_staggered(cx, *id, message.clone());
@@ -170,21 +162,19 @@ impl Node {
         }
     }
 
-    /// Sends the next message in the outbox.
-    fn send_next(&mut self, cx: &mut Cx<'_, PaxosCommit>) {
+    fn send_next(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "stagger");
         trace!(cx, "send-next");
         if let Some((to, message)) = self.outbox.pop() {
             self.send(cx, to, message);
         }
         if !self.outbox.is_empty() {
-            let stagger = cx.config().stagger;
-            cx.set_timer(Timer::Outbox, stagger..=stagger);
+            cx.set_timer_after(Timer::Outbox, cx.config().stagger);
         }
     }
 
     /// Replies to the client of a finished transaction, at most once and only if the client has not moved on.
-    pub(super) fn answer(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, reply: Reply) {
+    pub(super) fn answer(&mut self, cx: &mut Cx<'_>, txn: TxnId, reply: Reply) {
         let name = self.reexecuted_as.remove(&txn).unwrap_or(txn);
         let is_answered = matches!(self.site.sessions.admit(name.client, name.serial), Admission::Answered(_));
         if !is_answered && self.site.sessions.end(name, reply.clone()) {

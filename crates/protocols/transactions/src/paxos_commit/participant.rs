@@ -5,17 +5,16 @@ use super::ballot::{Ballot, Value, Votes, chosen};
 use super::message::{Message, TxnHeader};
 use super::mutants::Mutant;
 use super::node::{Node, Phase};
-use super::notes;
 use super::record::Record;
-use super::why;
-use super::{PaxosCommit, Timer};
+use super::roles::roles;
+use super::{Cx, Timer, notes, why};
 use crate::atomic_commit::checker::{MonitorEvent, Role};
 use crate::atomic_commit::notes::LEARNS;
-use crate::atomic_commit::site::{LogRecord, UndecidedTxn};
+use crate::atomic_commit::site::UndecidedTxn;
 use crate::atomic_commit::why::{asks, decides, lacks_part, learns, records};
 use crate::atomic_commit::work::{abort_work, wake};
 use crate::atomic_commit::{Member, TxnId, TxnOutcome, Vote, fact, number};
-use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, trace};
+use consistory_kernel::{Fact, MarkKind, ProcessId, trace};
 use consistory_protocol_api::decisions::Decision;
 use consistory_scene::text;
 use std::rc::Rc;
@@ -23,7 +22,7 @@ use std::rc::Rc;
 impl Node {
     /// Asks the leader to commit a transaction that this node executed. If this node is one of its RMs it prepares
     /// first, and aborts the other RMs if it cannot.
-    pub(super) fn request_commit(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>) {
+    pub(super) fn request_commit(&mut self, cx: &mut Cx<'_>, head: &Rc<TxnHeader>) {
         let me = cx.me();
         let txn = head.txn;
         if !head.has(me) {
@@ -47,9 +46,9 @@ impl Node {
 
     /// Sends `BeginCommit` to the leader and this RM's proposal to the acceptors. If the leader is an acceptor, one
     /// message carries both (§4.3).
-    fn begin_and_propose(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>) {
+    fn begin_and_propose(&mut self, cx: &mut Cx<'_>, head: &Rc<TxnHeader>) {
         let me = cx.me();
-        let used: Vec<ProcessId> = cx.config().roles(cx.node_count()).active_acceptors().collect();
+        let used: Vec<ProcessId> = roles(cx).active_acceptors().collect();
         trace!(cx, "propose");
         if !used.contains(&head.leader) {
             self.send_staggered(cx, head.leader, Message::BeginCommit { head: Rc::clone(head), vote: None });
@@ -67,8 +66,8 @@ impl Node {
     }
 
     /// Phase 2a of ballot 0: proposes `value` in this RM's instance.
-    pub(super) fn propose(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>, value: Value) {
-        let used: Vec<ProcessId> = cx.config().roles(cx.node_count()).active_acceptors().collect();
+    pub(super) fn propose(&mut self, cx: &mut Cx<'_>, head: &Rc<TxnHeader>, value: Value) {
+        let used: Vec<ProcessId> = roles(cx).active_acceptors().collect();
         trace!(cx, "propose");
         let message = Message::vote(head, cx.me(), value);
         self.broadcast(cx, &used, &message);
@@ -76,7 +75,7 @@ impl Node {
 
     /// Handles a prepare request. An RM proposes only one value in ballot 0; if a crash made it forget the transaction,
     /// it cannot have been prepared.
-    pub(super) fn on_prepare(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, head: &Rc<TxnHeader>) {
+    pub(super) fn on_prepare(&mut self, cx: &mut Cx<'_>, from: ProcessId, head: &Rc<TxnHeader>) {
         trace!(cx, "on-prepare");
         self.follow(cx, from);
         let txn = head.txn;
@@ -120,7 +119,7 @@ impl Node {
 
     /// Prepares or aborts this RM's part, and returns the value to propose. Preparing commits the RM to follow the
     /// decision, so it first forces a record with everything needed to do so.
-    pub(super) fn vote(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>) -> Value {
+    pub(super) fn vote(&mut self, cx: &mut Cx<'_>, head: &Rc<TxnHeader>) -> Value {
         let txn = head.txn;
         let Some(part) = self.site.parts.get_mut(&txn) else { return Value::Aborted };
         part.head = Some(Rc::clone(head));
@@ -138,43 +137,35 @@ impl Node {
         part.phase = Phase::Prepared { asked: 0 };
         self.site.happened.push(MonitorEvent::Voted { txn, vote: Vote::Yes });
         let changes = self.site.store.changes(txn);
-        self.log_prepared(cx, Record::Prepared { head: Rc::clone(head), changes });
-        let timeout = cx.config().decision_timeout;
-        cx.set_timer(Timer::Doubt(txn), timeout..=timeout);
+        let record = Record::Prepared { head: Rc::clone(head), changes };
+        let waits = |key| Decision::cause(text!(key)).awaiting([self.leader]);
+        if cx.has_mutant(Mutant::NoPreparedRecord) {
+            cx.note(notes::VOTES_PREPARED_UNLOGGED, &[fact(txn)]);
+            records(cx, &self.site.log, txn, || waits("transaction.why.yes_unlogged"));
+            self.site.log.write(record);
+        } else {
+            cx.note(notes::VOTES_PREPARED, &[fact(txn)]);
+            records(cx, &self.site.log, txn, || waits("paxos-commit.why.prepares"));
+            self.site.force(cx, record);
+        }
+        cx.set_timer_after(Timer::Doubt(txn), cx.config().decision_timeout);
         if cx.has_mutant(Mutant::UnlockAtVote) {
-            let done = self.site.store.unlock(txn);
+            let done = self.site.store.release(txn);
             wake(self, cx, done);
         }
         Value::Prepared
     }
 
-    fn log_prepared(&mut self, cx: &mut Cx<'_, PaxosCommit>, record: Record) {
-        let txn = record.txn();
-        if cx.has_mutant(Mutant::NoPreparedRecord) {
-            cx.note(notes::VOTES_PREPARED_UNLOGGED, &[fact(txn)]);
-            records(cx, &self.site.log, txn, || {
-                Decision::cause(text!("transaction.why.yes_unlogged")).awaiting([self.leader])
-            });
-            self.site.log.write(record);
-        } else {
-            cx.note(notes::VOTES_PREPARED, &[fact(txn)]);
-            records(cx, &self.site.log, txn, || {
-                Decision::cause(text!("paxos-commit.why.prepares")).awaiting([self.leader])
-            });
-            self.force(cx, record);
-        }
-    }
-
     /// Handles ballot 0 votes sent directly by an acceptor. With a quorum, the RM learns the outcome as the leader
     /// would (§5).
-    pub(super) fn on_direct_votes(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, txn: TxnId, votes: &Votes) {
+    pub(super) fn on_direct_votes(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId, votes: &Votes) {
         let quorum = Self::quorum(cx);
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         part.told.entry(from).or_default().extend(votes);
         let Some(head) = &part.head else { return };
         if let Some(outcome) = chosen(&head.members, &part.told, quorum) {
             let count = number("count", part.told.len());
-            cx.note(notes::LEARNS_DIRECTLY, &[fact(txn), count, ("outcome", Fact::Word(outcome.word()))]);
+            cx.note(notes::LEARNS_DIRECTLY, &[fact(txn), count, ("outcome", outcome.fact())]);
             records(cx, &self.site.log, txn, || why::chosen(cx, Ballot::ZERO, &part.told, outcome));
             self.end_part(cx, txn, outcome);
         }
@@ -183,17 +174,15 @@ impl Node {
     /// Handles a decision message in the RM role.
     pub(super) fn on_participant_decision(
         &mut self,
-        cx: &mut Cx<'_, PaxosCommit>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         txn: TxnId,
         outcome: TxnOutcome,
     ) {
         if let Some(part) = self.site.parts.get(&txn) {
-            let facts = [("from", Fact::Process(from)), ("outcome", Fact::Word(outcome.word()))];
-            cx.note(LEARNS, &[fact(txn), facts[0], facts[1]]);
-            records(cx, &self.site.log, txn, || {
-                learns(from, outcome, matches!(part.phase, Phase::Prepared { asked: 1.. }))
-            });
+            cx.note(LEARNS, &[fact(txn), ("from", Fact::Process(from)), ("outcome", outcome.fact())]);
+            let has_asked = matches!(part.phase, Phase::Prepared { asked: 1.. });
+            records(cx, &self.site.log, txn, || learns(from, outcome, has_asked));
             self.end_part(cx, txn, outcome);
         } else if self.site.past.begin(txn) {
             // A transaction that has not begun here must not begin later.
@@ -202,7 +191,7 @@ impl Node {
     }
 
     /// Ends this RM's part of a transaction whose outcome is known.
-    pub(super) fn end_part(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, outcome: TxnOutcome) {
+    pub(super) fn end_part(&mut self, cx: &mut Cx<'_>, txn: TxnId, outcome: TxnOutcome) {
         trace!(cx, "on-decision");
         match self.site.parts.get(&txn) {
             Some(part) if !part.is_in_doubt() && outcome == TxnOutcome::Abort => abort_work(self, cx, txn),
@@ -213,7 +202,7 @@ impl Node {
 
     /// Commits or rolls back, and releases the locks. The record is not forced: after a restart the RM requests the
     /// decision again, and it can always be recovered.
-    fn learn(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, outcome: TxnOutcome) {
+    fn learn(&mut self, cx: &mut Cx<'_>, txn: TxnId, outcome: TxnOutcome) {
         let Some(part) = self.site.parts.remove(&txn) else { return };
         cx.cancel_timer(Timer::Doubt(txn));
         cx.cancel_timer(Timer::Request(txn));
@@ -230,23 +219,23 @@ impl Node {
     }
 
     /// Treats the sender as the leader from now on, if it is a candidate.
-    pub(super) fn follow(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId) {
-        if from != self.leader && cx.config().roles(cx.node_count()).is_candidate(from) {
+    pub(super) fn follow(&mut self, cx: &mut Cx<'_>, from: ProcessId) {
+        if from != self.leader && roles(cx).is_candidate(from) {
             cx.note("paxos-commit.follows", &[("leader", Fact::Process(from))]);
             self.leader = from;
         }
     }
 
     /// Handles a prepared RM's timeout while it waits for the decision.
-    pub(super) fn on_decision_timeout(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId) {
+    pub(super) fn on_decision_timeout(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         decides(cx, txn, || asks(self.leader));
         self.request_decision(cx, txn);
     }
 
     /// Requests the decision from the leader, and from one more candidate on each retry. A candidate that does not know
     /// the decision takes over as leader.
-    pub(super) fn request_decision(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId) {
-        let mut candidates = cx.config().roles(cx.node_count()).candidates();
+    pub(super) fn request_decision(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
+        let mut candidates = roles(cx).candidates();
         let index = candidates.iter().position(|candidate| *candidate == self.leader).unwrap_or(0);
         candidates.rotate_left(index);
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
@@ -264,8 +253,7 @@ impl Node {
         }
         trace!(cx, "ask");
         self.site.happened.push(MonitorEvent::Doubted { txn });
-        let timeout = cx.config().decision_timeout;
-        cx.set_timer(Timer::Doubt(txn), timeout..=timeout);
+        cx.set_timer_after(Timer::Doubt(txn), cx.config().decision_timeout);
         let me = cx.me();
         let (myself, others): (Vec<ProcessId>, Vec<ProcessId>) = candidates.into_iter().partition(|id| *id == me);
         for id in others.into_iter().chain(myself) {
@@ -275,7 +263,7 @@ impl Node {
 
     /// Handles a prepared RM's decision request. An acceptor also treats it as the RM's ballot 0 proposal, which may
     /// have been lost.
-    pub(super) fn on_decision_req(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, head: &Rc<TxnHeader>) {
+    pub(super) fn on_decision_req(&mut self, cx: &mut Cx<'_>, from: ProcessId, head: &Rc<TxnHeader>) {
         let txn = head.txn;
         if self.known_outcome(txn).is_none() {
             self.on_vote(cx, head, from, Value::Prepared);
@@ -286,9 +274,8 @@ impl Node {
             self.take_over(cx, head);
             return;
         };
-        let facts = [("asker", Fact::Process(from)), ("outcome", Fact::Word(outcome.word()))];
         trace!(cx, "help");
-        cx.note("transaction.helps", &[fact(txn), facts[0], facts[1]]);
+        cx.note("transaction.helps", &[fact(txn), ("asker", Fact::Process(from)), ("outcome", outcome.fact())]);
         self.send(cx, from, Message::Decision { txn, outcome });
     }
 }

@@ -28,7 +28,6 @@ commit_properties! { "paxos-commit.property.", doubt from PAXOS_COMMIT, atomic u
 pub(crate) struct Monitor {
     /// The checker of the atomic commit properties.
     pub judge: Checker,
-    /// The checker of the Paxos instances.
     pub instances: Instances,
 }
 

@@ -12,39 +12,23 @@ use std::rc::Rc;
 pub(crate) enum Record {
     /// An RM is prepared.
     Prepared {
-        /// The transaction's header.
         head: Rc<TxnHeader>,
         /// The keys that the transaction wrote at this node, with their new values.
         changes: Vec<(Key, i64)>,
     },
     /// An RM has learned the decision, or has aborted before it was prepared.
-    Learned {
-        /// The transaction.
-        txn: TxnId,
-        /// The decision.
-        outcome: TxnOutcome,
-    },
+    Learned { txn: TxnId, outcome: TxnOutcome },
     /// An acceptor has accepted, in one ballot and in one or more instances.
     Accepted {
-        /// The transaction's header.
         head: Rc<TxnHeader>,
         ballot: Ballot,
         /// The accepted value in each instance.
         votes: Votes,
     },
     /// An acceptor has promised a ballot, in every instance of a transaction.
-    Promised {
-        /// The transaction's header.
-        head: Rc<TxnHeader>,
-        ballot: Ballot,
-    },
+    Promised { head: Rc<TxnHeader>, ballot: Ballot },
     /// A leader has learned enough chosen values to determine the outcome.
-    Decided {
-        /// The transaction.
-        txn: TxnId,
-        /// The decision.
-        outcome: TxnOutcome,
-    },
+    Decided { txn: TxnId, outcome: TxnOutcome },
 }
 
 impl Record {
@@ -79,6 +63,3 @@ impl LogRecord for Record {
 
 /// The state that survives a crash.
 pub(crate) type Durable = log::Durable<Record>;
-
-/// A forced write.
-pub(crate) type Write = log::Write<Record>;

@@ -6,16 +6,14 @@
 
 use super::message::TxnHeader;
 use super::node::{Node, ParticipantTxn, Phase};
-use super::notes;
-use super::record::{Durable, Record, Write};
-use super::{MANAGER, PaxosCommit};
+use super::record::{Durable, Record};
+use super::{Cx, MANAGER, notes};
 use crate::atomic_commit::execution::RecentTxns;
-use crate::atomic_commit::log::LogWrite;
 use crate::atomic_commit::outbox::Outbox;
 use crate::atomic_commit::site::{LogRecord, Site};
 use crate::atomic_commit::why::decides;
 use crate::atomic_commit::{TxnId, TxnOutcome, fact, number};
-use consistory_kernel::{Cx, Map, MarkKind, trace};
+use consistory_kernel::{Map, MarkKind, trace};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::decisions::Decision;
 use consistory_scene::text;
@@ -26,10 +24,9 @@ type PreparedTxns = Map<TxnId, (Rc<TxnHeader>, Vec<(Key, i64)>)>;
 
 impl Node {
     /// Boots from stable storage.
-    pub(super) fn start(cx: &mut Cx<'_, PaxosCommit>, durable: &Durable) -> Self {
-        cx.persist(Write::Log(LogWrite::Boot));
+    pub(super) fn start(cx: &mut Cx<'_>, durable: &Durable) -> Self {
         let mut node = Self {
-            site: Site::boot(durable),
+            site: Site::boot(cx, durable),
             reexecuted_as: Map::new(),
             leading: Map::new(),
             led: RecentTxns::default(),
@@ -54,7 +51,7 @@ impl Node {
     }
 
     /// Replays the log: redoes committed writes and collects the unfinished transactions.
-    fn replay(&mut self, cx: &Cx<'_, PaxosCommit>, durable: &Durable) -> PreparedTxns {
+    fn replay(&mut self, cx: &Cx<'_>, durable: &Durable) -> PreparedTxns {
         let mut prepared = PreparedTxns::new();
         for record in durable.log.iter() {
             let txn = record.txn();
@@ -71,20 +68,16 @@ impl Node {
                     self.replay_learned(cx, &mut prepared, txn, *outcome);
                 }
                 Record::Accepted { head, .. } | Record::Promised { head, .. } => self.acceptance(head).redo(record),
-                Record::Decided { outcome, .. } => self.led.end(txn, *outcome),
+                Record::Decided { outcome, .. } => {
+                    self.led.end(txn, *outcome);
+                }
             }
         }
         prepared
     }
 
     /// Replays a decision at a participant, and redoes the writes if it is a commit.
-    fn replay_learned(
-        &mut self,
-        cx: &Cx<'_, PaxosCommit>,
-        prepared: &mut PreparedTxns,
-        txn: TxnId,
-        outcome: TxnOutcome,
-    ) {
+    fn replay_learned(&mut self, cx: &Cx<'_>, prepared: &mut PreparedTxns, txn: TxnId, outcome: TxnOutcome) {
         let Some((head, changes)) = prepared.remove(&txn) else { return };
         if outcome == TxnOutcome::Commit {
             self.site.store.redo(&changes);
@@ -95,7 +88,7 @@ impl Node {
     }
 
     /// Reacquires the locks of in-doubt transactions, and requests their decisions at once.
-    fn restore_prepared(&mut self, cx: &mut Cx<'_, PaxosCommit>, prepared: PreparedTxns) {
+    fn restore_prepared(&mut self, cx: &mut Cx<'_>, prepared: PreparedTxns) {
         for (txn, (head, changes)) in prepared {
             cx.note(notes::RELOCKS, &[fact(txn), number("changes", changes.len())]);
             self.site.store.restore(txn, &changes);

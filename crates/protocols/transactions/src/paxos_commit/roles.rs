@@ -1,6 +1,6 @@
 //! Assigns the roles of transaction manager, RM and acceptor to nodes.
 
-use super::MANAGER;
+use super::{Cx, MANAGER};
 use crate::atomic_commit::placement::Placement;
 use consistory_kernel::{ProcessId, choices};
 use consistory_protocol_api::{Group, Names};
@@ -32,6 +32,11 @@ pub(crate) struct Roles {
     nodes: u16,
     layout: Layout,
     faults: u16,
+}
+
+/// Returns the roles in the running cluster.
+pub(super) fn roles(cx: &Cx<'_>) -> Roles {
+    cx.config().roles(cx.node_count())
 }
 
 impl Roles {
@@ -71,7 +76,6 @@ impl Roles {
         self.faults + 1
     }
 
-    /// Returns the number of RMs.
     pub(crate) fn rm_count(self) -> u16 {
         match self.layout {
             Layout::Apart => self.nodes - 1 - self.acceptor_count(),
@@ -88,7 +92,6 @@ impl Roles {
         }
     }
 
-    /// Returns the acceptors, in order.
     pub(crate) fn acceptors(self) -> impl Iterator<Item = ProcessId> + Clone {
         (0..self.acceptor_count()).map(move |index| self.acceptor(index))
     }
@@ -98,7 +101,6 @@ impl Roles {
         (0..self.quorum()).map(move |index| self.acceptor(index))
     }
 
-    /// Returns whether a node is an acceptor.
     pub(crate) fn is_acceptor(self, id: ProcessId) -> bool {
         self.acceptors().any(|acceptor| acceptor == id)
     }
@@ -109,7 +111,6 @@ impl Roles {
         core::iter::once(MANAGER).chain(others).collect()
     }
 
-    /// Returns the number of candidate leaders.
     pub(crate) fn candidate_count(self) -> usize {
         let own = u16::from(self.layout == Layout::Apart);
         usize::from(self.acceptor_count() + own)

@@ -27,7 +27,7 @@ impl Spec for PaxosCommit {
 
     /// A manager, three RMs and three acceptors.
     fn defaults() -> Setup<Self> {
-        default_setup(7, Config::usual())
+        default_setup(7, Config::default())
     }
 
     fn setting_notes(node_count: u16, config: &Config, notes: &mut SettingNotes) {
@@ -67,9 +67,7 @@ impl Spec for PaxosCommit {
             ["accepted", selector] => nodes_satisfy(world, selector, has_accepted),
             ["promised", selector, round] => {
                 let round: u32 = round.parse().ok()?;
-                nodes_satisfy(world, selector, |node| {
-                    node.ballots.values().any(|acceptor_state| acceptor_state.promised.round >= round)
-                })
+                nodes_satisfy(world, selector, |node| node.ballots.values().any(|state| state.promised.round >= round))
             }
             _ => spec::condition(world, words),
         }
@@ -83,7 +81,5 @@ fn leads(node: &Node, predicate: impl Fn(Ballot) -> bool) -> bool {
 
 /// Returns whether an acceptor has accepted a value in every instance of some transaction.
 fn has_accepted(node: &Node) -> bool {
-    node.ballots
-        .values()
-        .any(|acceptor_state| acceptor_state.head.ids().all(|id| acceptor_state.accepted.contains_key(&id)))
+    node.ballots.values().any(|state| state.head.ids().all(|id| state.accepted.contains_key(&id)))
 }

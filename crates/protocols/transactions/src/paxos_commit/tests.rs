@@ -60,7 +60,7 @@ fn configs() -> Vec<Config> {
     for begin in BEGINS {
         for layout in LAYOUTS {
             for fast in [false, true] {
-                configs.push(Config { begin, layout, fast, ..Config::usual() });
+                configs.push(Config { begin, layout, fast, ..Config::default() });
             }
         }
     }
@@ -96,7 +96,7 @@ fn costs_match_the_papers_figure() {
 #[test]
 fn five_resource_managers_cost_what_the_paper_says() {
     for (fast, messages) in [(false, 17), (true, 20)] {
-        let mut run = new_run(Config { layout: Layout::Together, fast, ..Config::usual() }, 5);
+        let mut run = new_run(Config { layout: Layout::Together, fast, ..Config::default() }, 5);
         run.submit(&writes(5));
         run.run_until(500 * MS);
         assert_eq!(run.costs().messages, messages);
@@ -108,7 +108,7 @@ fn five_resource_managers_cost_what_the_paper_says() {
 #[test]
 fn tolerating_zero_faults_is_two_phase_commit() {
     for begin in BEGINS {
-        let config = Config { begin, layout: Layout::Leader, faults: 0, ..Config::usual() };
+        let config = Config { begin, layout: Layout::Leader, faults: 0, ..Config::default() };
         let mut run = new_run(config.clone(), 4);
         run.submit(&writes(4));
         run.run_until(500 * MS);
@@ -164,7 +164,7 @@ fn one_permanent_failure_does_not_block() {
 #[test]
 fn losing_two_acceptors_and_the_manager_does_not_block() {
     for time in (35..120).step_by(5) {
-        let mut run = new_run(Config { faults: 2, ..Config::usual() }, 2);
+        let mut run = new_run(Config { faults: 2, ..Config::default() }, 2);
         run.submit("txn write x 1, write y 1");
         run.run_until(time * MS);
         let acceptors: Vec<ProcessId> = roles(&run).acceptors().take(2).collect();
@@ -179,7 +179,7 @@ fn losing_two_acceptors_and_the_manager_does_not_block() {
 /// With F + 1 acceptors down, the RMs block until one restarts.
 #[test]
 fn a_majority_of_acceptors_is_needed() {
-    let mut run = new_run(Config::usual(), 2);
+    let mut run = new_run(Config::default(), 2);
     run.submit("txn write x 1, write y 1");
     run.run_until(45 * MS);
     let acceptors: Vec<ProcessId> = roles(&run).acceptors().skip(1).collect();
@@ -273,7 +273,7 @@ fn the_vote_no_directive_aborts_one_transaction() {
 /// After the manager crashes, an acceptor becomes leader, and later transactions go directly to it.
 #[test]
 fn the_next_transaction_begins_with_the_new_leader() {
-    let mut run = new_run(Config { begin: Begin::Participant, ..Config::usual() }, 2);
+    let mut run = new_run(Config { begin: Begin::Participant, ..Config::default() }, 2);
     run.submit("txn write x 1, write y 1");
     run.run_until(65 * MS);
     run.crash(MANAGER);
@@ -311,7 +311,7 @@ fn every_node_has_a_role_at_any_cluster_size() {
 
 #[test]
 fn cards_show_instances() {
-    let mut run = new_run(Config::usual(), 2);
+    let mut run = new_run(Config::default(), 2);
     run.apply(&Edit::LinkLatency(ProcessId(2), ProcessId(3), Latency::Constant(50 * MS)));
     run.submit("txn write x 1, read y");
     run.run_until(52 * MS);
@@ -324,7 +324,7 @@ fn cards_show_instances() {
 
 #[test]
 fn names_follow_the_layout() {
-    let mut config = Config::usual();
+    let mut config = Config::default();
     let name = |config: &Config, id: u16| PaxosCommit::names(7, config).name(ProcessId(id));
     assert_eq!([0, 1, 4].map(|id| name(&config, id)), ["tm", "rm1", "a1"]);
     config.layout = Layout::Leader;

@@ -1,24 +1,27 @@
-//! Renders node cards and logs. The inspector's fields are in [`super::inspector`].
+//! Renders node cards, message glyphs, inspector fields and logs.
 
 use super::acceptor::AcceptorState;
-use super::ballot::{Ballot, Value};
-use super::formula::formula;
-use super::leader::LeaderState;
-use super::message::Message;
-use super::node::{Node, ParticipantTxn};
-use super::record::{Durable, Record};
+use super::ballot::{Accepted, Ballot, Value, Votes};
+use super::formula::{formula, two_phase};
+use super::leader::{LeaderState, Stage};
+use super::message::{Message, TxnHeader};
+use super::node::{Node, ParticipantTxn, Phase};
+use super::record::Record;
 use super::roles::{Layout, Roles};
-use super::{MANAGER, PaxosCommit, Timer, diagram, inspector};
-use crate::atomic_commit::costs::{Costs, Formula};
-use crate::atomic_commit::diagram::Phase;
+use super::{MANAGER, PaxosCommit, Timer, diagram};
+use crate::atomic_commit::costs::{Costs, Formula, Term};
+use crate::atomic_commit::diagram::CommitDiagram;
 use crate::atomic_commit::members::render_members;
 use crate::atomic_commit::site::LogRecord;
 use crate::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
-use crate::atomic_commit::{TxnOutcome, view};
+use crate::atomic_commit::{TxnId, TxnOutcome, view};
 use consistory_kernel::{Map, ProcessId, World};
+use consistory_protocol_api::blocks::cards::{field, process_text, sign, text_field, word_field};
+use consistory_protocol_api::blocks::why::{names, number};
 use consistory_protocol_api::capabilities::Narration;
+use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{Glyph, Render, forward, names_of};
-use consistory_scene::{Arg, Card, Emphasis, Field, QuorumProgress, Text, Tone, text};
+use consistory_scene::{Arg, Card, Emphasis, Field, QuorumProgress, Sign, Text, Tone, text};
 
 impl Render for PaxosCommit {
     const NARRATION: Narration<Self> = Narration {
@@ -41,39 +44,91 @@ impl Render for PaxosCommit {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        inspector::glyph(message)
+        let look = message.look();
+        let sign = match message {
+            Message::Decision { outcome, .. } => {
+                return look.glyph(sign(*outcome == TxnOutcome::Commit), outcome_tone(*outcome));
+            }
+            Message::Phase1b { accepted, .. } if !accepted.is_empty() => {
+                sign(accepted.values().all(|(_, value)| *value == Value::Prepared))
+            }
+            Message::Work { .. }
+            | Message::BeginCommit { .. }
+            | Message::Prepare { .. }
+            | Message::Phase1a { .. }
+            | Message::Phase1b { .. }
+            | Message::DecisionReq { .. } => Sign::None,
+            Message::Worked { reads, .. } => sign(reads.is_some()),
+            Message::Phase2a { votes, .. } | Message::Phase2b { votes, .. } => sign(are_prepared(votes)),
+            Message::Earlier { .. } | Message::Nack { .. } => Sign::Minus,
+        };
+        look.glyph(sign, Self::tone_of(message))
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
-        inspector::message_fields(message)
+        let mut fields = vec![view::txn_field(message.txn())];
+        fields.extend(message.ballot().map(ballot_field));
+        match message {
+            Message::Work { actions, .. } => fields.push(view::work_field(actions)),
+            Message::Worked { life, reads, .. } => fields.extend(view::worked_fields(*life, reads.as_deref())),
+            Message::Earlier { head, outcome, .. } => {
+                fields.push(field("paxos-commit.field.earlier", head.txn.name()));
+                fields.extend(outcome.map(view::decision_field));
+            }
+            Message::BeginCommit { head, vote } => {
+                fields.extend(head_fields(head));
+                fields.extend(vote.map(|vote| word_field("paxos-commit.field.vote", vote.word())));
+            }
+            Message::Prepare { head } | Message::DecisionReq { head } | Message::Phase1a { head, .. } => {
+                fields.extend(head_fields(head));
+            }
+            Message::Phase1b { accepted, .. } => fields.extend(accepted_fields(accepted)),
+            Message::Phase2a { votes, .. } | Message::Phase2b { votes, .. } => fields.extend(vote_fields(votes)),
+            Message::Nack { promised, .. } => {
+                fields.push(text_field("paxos-commit.field.promised", ballot_text(*promised)));
+            }
+            Message::Decision { outcome, .. } => fields.push(view::decision_field(*outcome)),
+        }
+        fields
     }
 
     fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
-        inspector::node_fields(world, id, node)
+        let mut fields = view::running_fields(world, node);
+        let mut add = |txn: &TxnId, value: Text| fields.push(view::txn_state_field(*txn, value));
+        for (txn, lead) in &node.leading {
+            add(txn, lead_text(world, lead));
+        }
+        for (txn, part) in &node.site.parts {
+            add(txn, joined_text(part));
+        }
+        for (txn, acceptor_state) in &node.ballots {
+            let (votes, ballot) = (instances(world, acceptor_state), ballot_text(acceptor_state.promised));
+            add(txn, text!("paxos-commit.state.acceptor", votes, ballot));
+        }
+        fields.extend(view::wait_fields(&node.site.store));
+        let leader = names_of(world).name(node.leader);
+        fields.push(field("paxos-commit.field.leader", leader));
+        fields.extend(view::life_fields(world, id, node));
+        for (txn, measured) in view::displayed_costs(world, node) {
+            fields.extend(view::cost_fields(world, txn, &measured));
+            fields.push(two_phase_field(world, &measured));
+        }
+        fields
     }
 }
 
 impl CommitView for PaxosCommit {
-    fn disk(disk: &Durable) -> &Durable {
-        disk
-    }
-
     fn look(record: &Record) -> RecordStyle {
         let (label, tone, key) = match record {
             Record::Prepared { .. } => ("P", Tone::Warning, "paxos-commit.record.prepared"),
-            Record::Learned { outcome, .. } => {
-                let (label, title) = view::decision_label(*outcome);
-                (label, outcome_tone(*outcome), title)
-            }
+            Record::Learned { outcome: TxnOutcome::Commit, .. } => ("c", Tone::Good, "transaction.record.commit"),
+            Record::Learned { outcome: TxnOutcome::Abort, .. } => ("a", Tone::Bad, "transaction.record.abort"),
             Record::Accepted { ballot, .. } => ("V", ballot.tone(), "paxos-commit.record.accepted"),
             Record::Promised { ballot, .. } => ("B", ballot.tone(), "paxos-commit.record.promised"),
-            Record::Decided { outcome, .. } => {
-                let (label, title) = match outcome {
-                    TxnOutcome::Commit => ("C", "paxos-commit.record.decided_commit"),
-                    TxnOutcome::Abort => ("A", "paxos-commit.record.decided_abort"),
-                };
-                (label, outcome_tone(*outcome), title)
+            Record::Decided { outcome: TxnOutcome::Commit, .. } => {
+                ("C", Tone::Good, "paxos-commit.record.decided_commit")
             }
+            Record::Decided { outcome: TxnOutcome::Abort, .. } => ("A", Tone::Bad, "paxos-commit.record.decided_abort"),
         };
         let title = text!(key, txn = record.txn().arg());
         let title = match record {
@@ -110,7 +165,11 @@ fn role(roles: Roles, id: ProcessId, node: &Node) -> RoleStyle {
     if let Some(lead) = node.leading.values().max_by_key(|lead| lead.ballot) {
         let is_own = lead.ballot > Ballot::ZERO;
         let key = if is_own { "paxos-commit.role.new_leader" } else { "paxos-commit.role.collecting" };
-        return (key, Emphasis::Strong, if is_own { Phase::Takeover.tone() } else { Tone::Neutral });
+        return (
+            key,
+            Emphasis::Strong,
+            if is_own { crate::atomic_commit::diagram::Phase::Takeover.tone() } else { Tone::Neutral },
+        );
     }
     if node.site.has_doubt() {
         return ("paxos-commit.role.in_doubt", Emphasis::Tentative, Tone::Warning);
@@ -121,12 +180,8 @@ fn role(roles: Roles, id: ProcessId, node: &Node) -> RoleStyle {
     if !node.site.running.is_empty() {
         return ("transaction.role.executing", Emphasis::Strong, Tone::Neutral);
     }
-    let tone = view::idle_tone::<PaxosCommit>(node);
-    (
-        idle_role(roles, id, view::last_decision::<PaxosCommit>(node).is_some()),
-        if id == MANAGER { Emphasis::Strong } else { Emphasis::Plain },
-        tone,
-    )
+    let key = idle_role(roles, id, view::last_decision::<PaxosCommit>(node).is_some());
+    (key, if id == MANAGER { Emphasis::Strong } else { Emphasis::Plain }, view::idle_tone::<PaxosCommit>(node))
 }
 
 /// Returns the translation key of an idle node's role, abbreviated if the badge of a decision needs the room.
@@ -144,10 +199,7 @@ fn idle_role(roles: Roles, id: ProcessId, has_decided: bool) -> &'static str {
 
 /// Returns the acceptor state of each client's latest transaction.
 fn newest(node: &Node) -> Vec<&AcceptorState> {
-    let mut newest: Map<ProcessId, &AcceptorState> = Map::new();
-    for (txn, acceptor_state) in &node.ballots {
-        newest.insert(txn.client, acceptor_state);
-    }
+    let newest: Map<ProcessId, &AcceptorState> = node.ballots.iter().map(|(txn, state)| (txn.client, state)).collect();
     newest.into_values().collect()
 }
 
@@ -158,14 +210,13 @@ fn acceptance_field(world: &World<PaxosCommit>, acceptor_state: &AcceptorState) 
     let value = if acceptor_state.promised == Ballot::ZERO {
         Text::plain(votes)
     } else {
-        let text = text!("paxos-commit.instances", votes);
-        text.with("ballot", Arg::Text(Box::new(ballot_text(acceptor_state.promised))))
+        text!("paxos-commit.instances", votes, ballot = ballot_text(acceptor_state.promised))
     };
     Field { name, value }
 }
 
 /// Formats an acceptor's state in each instance of a transaction.
-pub(super) fn instances(world: &World<PaxosCommit>, acceptor_state: &AcceptorState) -> String {
+fn instances(world: &World<PaxosCommit>, acceptor_state: &AcceptorState) -> String {
     let names = names_of(world);
     let instance = |id: ProcessId| {
         let accepted = acceptor_state.accepted.get(&id);
@@ -187,13 +238,11 @@ fn value_sign(value: Value) -> &'static str {
     }
 }
 
-/// Returns a ballot's display name.
 pub(super) fn ballot_text(ballot: Ballot) -> Text {
     if ballot == Ballot::ZERO {
         return Text::key("paxos-commit.ballot_zero");
     }
-    let text = text!("paxos-commit.ballot", round = Arg::Number(i64::from(ballot.round)));
-    text.with("leader", Arg::Process(ballot.leader))
+    text!("paxos-commit.ballot", round = ballot.round, leader = ballot.leader)
 }
 
 /// Returns the progress dots: at a leader, the acceptors that have responded, of which it needs a majority; at an
@@ -208,4 +257,61 @@ fn dots(roles: Roles, node: &Node) -> Option<QuorumProgress> {
     let waiting = node.ballots.values().find(|acceptor_state| !acceptor_state.pending.is_empty())?;
     let total = waiting.head.members.len();
     Some(QuorumProgress { have: count(total - waiting.missing()), quorum: count(total), total: count(total) })
+}
+
+fn are_prepared(votes: &Votes) -> bool {
+    votes.values().all(|value| *value == Value::Prepared)
+}
+
+/// Returns the fields for a transaction's number of RMs, home node and leader.
+fn head_fields(head: &TxnHeader) -> [Field; 3] {
+    let process = |name, id| text_field(name, process_text(id));
+    [
+        field("paxos-commit.field.participants", head.members.len()),
+        process("paxos-commit.field.home", head.home),
+        process("paxos-commit.field.leader", head.leader),
+    ]
+}
+
+/// Returns a field for the value in each instance.
+fn vote_fields(votes: &Votes) -> Vec<Field> {
+    votes.iter().map(|(rm, value)| Field { name: process_text(*rm), value: Text::key(value.word()) }).collect()
+}
+
+/// Returns a field for the accepted value and ballot in each instance.
+fn accepted_fields(accepted: &Accepted) -> Vec<Field> {
+    let instance_field = |(rm, (ballot, value)): (&ProcessId, &(Ballot, Value))| {
+        let value = text!("paxos-commit.accepted_in", value = Arg::Word(value.word()), ballot = ballot_text(*ballot));
+        Field { name: process_text(*rm), value }
+    };
+    accepted.iter().map(instance_field).collect()
+}
+
+fn ballot_field(ballot: Ballot) -> Field {
+    text_field("paxos-commit.field.ballot", ballot_text(ballot))
+}
+
+/// Returns a field with the cost of the same transaction under two-phase commit.
+fn two_phase_field(world: &World<PaxosCommit>, measured: &Costs) -> Field {
+    let other = two_phase(world.config(), world.node_count(), measured.count());
+    let term = |term: &Term| Arg::Plain(format!("{} = {}", term.text, term.value));
+    let (messages, forced) = (term(&other.messages), term(&other.forced));
+    let text = text!("paxos-commit.two_phase", messages, forced, delays = other.delays.text);
+    text_field("paxos-commit.field.two_phase", text)
+}
+
+/// Describes what a leader is waiting for.
+fn lead_text(world: &World<PaxosCommit>, lead: &LeaderState) -> Text {
+    let key = match &lead.stage {
+        Stage::Promises { .. } => "paxos-commit.state.promises",
+        Stage::Acceptances { .. } => "paxos-commit.state.acceptances",
+    };
+    text!(key, ballot = ballot_text(lead.ballot), answered = names(world, &lead.answered()))
+}
+
+fn joined_text(part: &ParticipantTxn) -> Text {
+    match part.phase {
+        Phase::Working => text!("paxos-commit.state.working", home = part.home),
+        Phase::Prepared { asked } => text!("paxos-commit.state.in_doubt", asked = number(asked)),
+    }
 }

@@ -1,14 +1,15 @@
 //! The decisions that explain a run, besides those that all commit protocols share.
 
-use super::PaxosCommit;
+use super::Cx;
 use super::acceptor::AcceptorState;
 use super::ballot::{Accepted, Ballot, Value, Votes};
 use super::leader::LeaderState;
 use super::mutants::Mutant;
+use super::roles::roles;
 use super::view::ballot_text;
 use crate::atomic_commit::TxnOutcome;
 use crate::atomic_commit::why::{awaits, using};
-use consistory_kernel::{Cx, Map, ProcessId};
+use consistory_kernel::{Map, ProcessId};
 use consistory_protocol_api::decisions::{Decision, Weight, joined, listed};
 use consistory_scene::{Arg, Text, text};
 
@@ -28,8 +29,8 @@ pub(super) fn in_ballot(key: &'static str, ballot: Ballot) -> Decision {
 }
 
 /// Explains why a leader gives up a ballot. Only some acceptors take part in ballot 0, and they may wait for an RM.
-pub(super) fn times_out(cx: &Cx<'_, PaxosCommit>, lead: &LeaderState) -> Decision {
-    let roles = cx.config().roles(cx.node_count());
+pub(super) fn times_out(cx: &Cx<'_>, lead: &LeaderState) -> Decision {
+    let roles = roles(cx);
     let is_first = lead.ballot == Ballot::ZERO;
     let mut missing: Vec<_> = if is_first { roles.active_acceptors().collect() } else { roles.acceptors().collect() };
     missing.retain(|id| !lead.answered().contains(id));
@@ -40,12 +41,7 @@ pub(super) fn times_out(cx: &Cx<'_, PaxosCommit>, lead: &LeaderState) -> Decisio
 }
 
 /// Explains the values that a leader proposes after the promises in `reports`.
-pub(super) fn proposes(
-    cx: &Cx<'_, PaxosCommit>,
-    ballot: Ballot,
-    reports: &Map<ProcessId, Accepted>,
-    votes: &Votes,
-) -> Decision {
+pub(super) fn proposes(cx: &Cx<'_>, ballot: Ballot, reports: &Map<ProcessId, Accepted>, votes: &Votes) -> Decision {
     let mut unreported = votes.clone();
     unreported.retain(|rm, _| reports.values().all(|accepted| !accepted.contains_key(rm)));
     let (key, told) = if cx.has_mutant(Mutant::IgnoreAccepted) {
@@ -61,29 +57,19 @@ pub(super) fn proposes(
 }
 
 /// Explains the outcome that follows from what the acceptors have accepted in a ballot. Ballot 0 is routine.
-pub(super) fn chosen(
-    cx: &Cx<'_, PaxosCommit>,
-    ballot: Ballot,
-    told: &Map<ProcessId, Votes>,
-    outcome: TxnOutcome,
-) -> Decision {
+pub(super) fn chosen(cx: &Cx<'_>, ballot: Ballot, told: &Map<ProcessId, Votes>, outcome: TxnOutcome) -> Decision {
     let accepting = |rm: ProcessId, value: Value| -> Vec<ProcessId> {
         told.iter().filter(|(_, votes)| votes.get(&rm) == Some(&value)).map(|(id, _)| *id).collect()
     };
     let rms = told.values().flat_map(|votes| votes.keys().copied());
     // The deciding instance has the most acceptors for aborted, or the fewest for prepared.
+    let instances = |value| rms.map(move |rm| (rm, accepting(rm, value)));
     let (key, deciding) = match outcome {
-        TxnOutcome::Commit => (
-            "paxos-commit.why.commits",
-            rms.map(|rm| (rm, accepting(rm, Value::Prepared))).min_by_key(|(_, ids)| ids.len()),
-        ),
-        TxnOutcome::Abort => (
-            "paxos-commit.why.aborts",
-            rms.map(|rm| (rm, accepting(rm, Value::Aborted))).max_by_key(|(_, ids)| ids.len()),
-        ),
+        TxnOutcome::Commit => ("paxos-commit.why.commits", instances(Value::Prepared).min_by_key(|(_, ids)| ids.len())),
+        TxnOutcome::Abort => ("paxos-commit.why.aborts", instances(Value::Aborted).max_by_key(|(_, ids)| ids.len())),
     };
     let (rm, nodes) = deciding.expect("an outcome is chosen");
-    let total = cx.config().roles(cx.node_count()).acceptor_count();
+    let total = roles(cx).acceptor_count();
     let text = text!(key, rm, count = nodes.len(), total, nodes = listed(nodes), ballot = name(ballot));
     Decision::new(text, if ballot == Ballot::ZERO { Weight::Cause } else { Weight::Step })
 }

@@ -1,11 +1,10 @@
 //! The coordinator: executes the steps in order, and undoes them after a rejection, a timeout or a crash.
 
 use super::node::{Message, Node, StepEvent, Write};
-use super::notes;
-use super::{COORDINATOR, Mutant, Saga, Style};
+use super::{COORDINATOR, Cx, Mutant, Saga, Style, notes};
 use crate::atomic_commit::op::{Action, Reply, Transaction};
 use crate::atomic_commit::placement::Placement;
-use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId, Request, Response, trace};
+use consistory_kernel::{Fact, MarkKind, NodeSet, ProcessId, Request, Response, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::decisions::{Decision, Weight, because};
 use consistory_scene::text;
@@ -14,7 +13,6 @@ use std::rc::Rc;
 /// The maximum number of open transactions. Further requests are dropped.
 const OPEN_MAX: usize = 64;
 
-/// The phase of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Phase {
     Forward,
@@ -69,8 +67,16 @@ pub(super) fn placement(nodes: u16) -> Placement {
     Placement::new(ProcessId(u16::from(nodes > 1)), nodes - 1)
 }
 
+/// Splits a transaction into one step per participant, in the order in which their keys appear.
+pub(super) fn split(op: &Transaction, nodes: u16) -> Vec<(ProcessId, Vec<Action>)> {
+    let placement = placement(nodes);
+    let mut parts = placement.split(op.actions());
+    let holders = op.actions().iter().map(|action| placement.holder(action.key()));
+    holders.filter_map(|holder| Some((holder, parts.remove(&holder)?))).collect()
+}
+
 impl Node {
-    pub(super) fn on_request(&mut self, cx: &mut Cx<'_, Saga>, &Request { client, serial, ref op }: &Request<Saga>) {
+    pub(super) fn on_request(&mut self, cx: &mut Cx<'_>, &Request { client, serial, ref op }: &Request<Saga>) {
         if cx.me() != COORDINATOR {
             return cx.reply(client, serial, Response::Redirect(Some(COORDINATOR)));
         }
@@ -83,19 +89,8 @@ impl Node {
             _ if self.durable.txns.len() >= OPEN_MAX => return,
             _ => {}
         }
-        let placement = placement(cx.node_count());
-        let mut parts = placement.split(op.actions());
-        let holders = op.actions().iter().map(|action| placement.holder(action.key()));
-        let steps = holders.filter_map(|holder| Some((holder, parts.remove(&holder)?))).collect();
-        let txn = SagaTxn {
-            client,
-            serial,
-            op: op.clone(),
-            steps,
-            reads: Vec::new(),
-            phase: Phase::Forward,
-            pending: Vec::new(),
-        };
+        let (steps, phase) = (split(op, cx.node_count()), Phase::Forward);
+        let txn = SagaTxn { client, serial, op: op.clone(), steps, reads: Vec::new(), phase, pending: Vec::new() };
         let id = self.durable.begun + 1;
         trace!(cx, "begin", id);
         cx.note(notes::BEGINS, &[("id", Fact::count(id)), ("client", Fact::Process(client))]);
@@ -104,7 +99,7 @@ impl Node {
         self.drive(cx, id);
     }
 
-    pub(super) fn on_done(&mut self, cx: &mut Cx<'_, Saga>, from: ProcessId, id: u32, reads: Option<Vec<Option<i64>>>) {
+    pub(super) fn on_done(&mut self, cx: &mut Cx<'_>, from: ProcessId, id: u32, reads: Option<Vec<Option<i64>>>) {
         trace!(cx, "step-reply", id, from);
         let accepts =
             |phase| phase == Phase::Forward || phase == Phase::Backward && cx.has_mutant(Mutant::AcceptLateReply);
@@ -127,7 +122,7 @@ impl Node {
         self.drive(cx, id);
     }
 
-    pub(super) fn on_settled(&mut self, cx: &mut Cx<'_, Saga>, from: ProcessId, id: u32, is_done: bool) {
+    pub(super) fn on_settled(&mut self, cx: &mut Cx<'_>, from: ProcessId, id: u32, is_done: bool) {
         trace!(cx, "ack", id, from);
         let Some(mut txn) = self.awaiting(cx, id, from) else { return };
         trace!(cx, "is-failure");
@@ -145,11 +140,10 @@ impl Node {
 
     /// Starts backward recovery. The unanswered step may have been executed, so it is undone too. A transaction that is
     /// past the forward phase is retried indefinitely.
-    pub(super) fn recover(&mut self, cx: &mut Cx<'_, Saga>, id: u32) {
+    pub(super) fn recover(&mut self, cx: &mut Cx<'_>, id: u32) {
         trace!(cx, "recover", id);
-        if let Some(mut txn) =
-            self.durable.txns.get(&id).filter(|txn| txn.phase == Phase::Forward).map(|txn| SagaTxn::clone(txn))
-        {
+        if let Some(txn) = self.durable.txns.get(&id).filter(|txn| txn.phase == Phase::Forward) {
+            let mut txn = SagaTxn::clone(txn);
             trace!(cx, "give-up-step");
             cx.note("saga.turns_back", &[("id", Fact::count(id))]);
             because(cx, || txn.explain_abort(id, self.attempts.get(&id).copied()));
@@ -161,7 +155,7 @@ impl Node {
     }
 
     /// Sends or resends a transaction's outstanding requests.
-    pub(super) fn drive(&mut self, cx: &mut Cx<'_, Saga>, id: u32) {
+    pub(super) fn drive(&mut self, cx: &mut Cx<'_>, id: u32) {
         let Some(txn) = self.durable.txns.get(&id) else { return };
         let awaited = txn.awaited(cx.config().style);
         trace!(cx, "drive", id);
@@ -180,29 +174,25 @@ impl Node {
         for holder in awaited {
             let is_here = |(_, other): &(&u32, &Rc<SagaTxn>)| other.steps.iter().any(|(at, _)| *at == holder);
             let floor = self.durable.txns.iter().find(is_here).map_or(id, |(first, _)| *first);
-            cx.send(
-                holder,
-                match txn.phase {
-                    Phase::Forward => Message::Do(id, txn.steps[txn.reads.len()].1.clone(), floor),
-                    Phase::Confirming => Message::Confirm(id),
-                    Phase::Backward => Message::Undo(id),
-                },
-            );
+            let request = match txn.phase {
+                Phase::Forward => Message::Do(id, txn.steps[txn.reads.len()].1.clone(), floor),
+                Phase::Confirming => Message::Confirm(id),
+                Phase::Backward => Message::Undo(id),
+            };
+            cx.send(holder, request);
         }
         *self.attempts.entry(id).or_default() += 1;
-        cx.set_timer(id, cx.config().retry..=cx.config().retry);
+        cx.set_timer_after(id, cx.config().retry);
     }
 
-    fn awaiting(&self, cx: &Cx<'_, Saga>, id: u32, holder: ProcessId) -> Option<SagaTxn> {
-        self.durable
-            .txns
-            .get(&id)
-            .filter(|txn| txn.awaited(cx.config().style).contains(&holder) || cx.has_mutant(Mutant::AcceptAnyReply))
-            .map(|txn| SagaTxn::clone(txn))
+    fn awaiting(&self, cx: &Cx<'_>, id: u32, holder: ProcessId) -> Option<SagaTxn> {
+        let txn = self.durable.txns.get(&id)?;
+        let is_awaited = txn.awaited(cx.config().style).contains(&holder) || cx.has_mutant(Mutant::AcceptAnyReply);
+        is_awaited.then(|| SagaTxn::clone(txn))
     }
 
     /// Logs a transaction's progress, and replies to the client if it has finished.
-    fn log(&mut self, cx: &mut Cx<'_, Saga>, id: u32, txn: SagaTxn) {
+    fn log(&mut self, cx: &mut Cx<'_>, id: u32, txn: SagaTxn) {
         self.attempts.remove(&id);
         if txn.phase == Phase::Forward || !txn.pending.is_empty() {
             return cx.apply_and_persist(&mut self.durable, Write::Log(id, Rc::new(txn)));

@@ -18,20 +18,19 @@ mod undo;
 mod view;
 mod why;
 
-use consistory_kernel::{ClientRules, Cx, Event, MS, Parameter, Ppm, ProcessId, Protocol, Time, choices};
+use consistory_kernel::{ClientRules, Event, MS, Parameter, Ppm, ProcessId, Protocol, Time, choices};
 use consistory_protocol_api::{Parameters, mutants};
 use std::rc::Rc;
 
 consistory_protocol_api::register!(Saga);
 
-/// The protocol.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Saga;
 
-/// The coordinator's node.
+type Cx<'a> = consistory_kernel::Cx<'a, Saga>;
+
 const COORDINATOR: ProcessId = ProcessId(0);
 
-/// Parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "saga")]
 pub(crate) struct Config {
@@ -92,11 +91,11 @@ impl Protocol for Saga {
 
     const CLIENTS: ClientRules<Self> = ClientRules { has_one_server: true, ..ClientRules::DEFAULT };
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Self::Durable) -> Self::Node {
+    fn start(cx: &mut Cx<'_>, durable: &Self::Durable) -> Self::Node {
         node::Node::start(cx, durable)
     }
 
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
+    fn step(cx: &mut Cx<'_>, node: &mut Self::Node, event: Event<Self>) {
         node.step(cx, event);
     }
 }

@@ -1,10 +1,10 @@
 //! A node's state, its stable storage and the messages.
 
-use super::Saga;
 use super::coordinator::SagaTxn;
 use super::participant::{ParticipantState, Record};
+use super::{Cx, Saga};
 use crate::atomic_commit::op::{Action, Reply};
-use consistory_kernel::{Cx, Event, Map, Never, ProcessId, Storage, trace};
+use consistory_kernel::{Event, Map, Never, ProcessId, Storage, trace};
 use consistory_protocol_api::Message;
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::kv::Key;
@@ -67,9 +67,8 @@ impl Storage for Durable {
             }
             Write::End(id, reply) => {
                 let Some(txn) = self.txns.remove(id) else { return };
-                if let Some((_, answer)) =
-                    self.sessions.get_mut(&txn.client).filter(|(serial, _)| *serial == txn.serial)
-                {
+                let session = self.sessions.get_mut(&txn.client);
+                if let Some((_, answer)) = session.filter(|(serial, _)| *serial == txn.serial) {
                     *answer = Some(reply.clone());
                 }
             }
@@ -90,7 +89,6 @@ pub(super) enum StepEvent {
     Ended { commits: bool },
 }
 
-/// A running node.
 #[derive(Clone, Debug, Hash)]
 pub(crate) struct Node {
     pub(super) durable: Durable,
@@ -100,7 +98,7 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    pub(super) fn start(cx: &mut Cx<'_, Saga>, durable: &Durable) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, durable: &Durable) -> Self {
         let mut node = Self { durable: durable.clone(), attempts: Map::new(), event: Unhashed(None) };
         for id in durable.txns.keys() {
             node.recover(cx, *id);
@@ -109,7 +107,7 @@ impl Node {
     }
 
     /// Resends a transaction's outstanding requests, or starts recovery once they have been sent too often.
-    fn on_retry_timeout(&mut self, cx: &mut Cx<'_, Saga>, id: u32) {
+    fn on_retry_timeout(&mut self, cx: &mut Cx<'_>, id: u32) {
         let sent = self.attempts.get(&id).copied();
         let limit = cx.config().attempts;
         trace!(cx, "retry", id);
@@ -123,7 +121,7 @@ impl Node {
         }
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, Saga>, event: Event<Saga>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<Saga>) {
         self.event = Unhashed(None);
         match event {
             Event::Client(request) => self.on_request(cx, &request),

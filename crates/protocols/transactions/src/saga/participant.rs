@@ -1,12 +1,10 @@
 //! A participant: executes each step as a local transaction, and holds no locks between steps.
 
 use super::node::{Message, Node, StepEvent, Write};
-use super::notes;
 use super::undo::{UndoLog, perform};
-use super::why;
-use super::{COORDINATOR, Mutant, Saga, Style};
+use super::{COORDINATOR, Cx, Mutant, Style, notes, why};
 use crate::atomic_commit::op::Action;
-use consistory_kernel::{Cx, Fact, Map, trace};
+use consistory_kernel::{Fact, Map, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::decisions::{Decision, Weight, because};
@@ -73,18 +71,15 @@ impl ParticipantState {
 }
 
 impl Node {
-    pub(super) fn on_do(&mut self, cx: &mut Cx<'_, Saga>, id: u32, actions: Vec<Action>, floor: u32) {
+    pub(super) fn on_do(&mut self, cx: &mut Cx<'_>, id: u32, actions: Vec<Action>, floor: u32) {
         trace!(cx, "step", id);
         let participant = &self.durable.participant;
         if id < participant.floor && !cx.has_mutant(Mutant::AcceptLateStep) {
             return;
         }
         trace!(cx, "is-recorded");
-        if participant
-            .records
-            .get(&id)
-            .is_none_or(|record| record.status == StepStatus::Done && cx.has_mutant(Mutant::RepeatSteps))
-        {
+        let runs_again = |record: &Record| record.status == StepStatus::Done && cx.has_mutant(Mutant::RepeatSteps);
+        if participant.records.get(&id).is_none_or(runs_again) {
             let mut values = participant.values.clone();
             let previous: Vec<_> = actions.iter().map(|action| perform(&mut values, *action)).collect();
             let is_permitted = actions.iter().zip(&previous).all(|(action, previous)| {
@@ -116,10 +111,8 @@ impl Node {
                 StepStatus::Reserved => why::step("saga.why.reserves", Weight::Cause, &actions, &values),
                 StepStatus::Done => why::step("saga.why.does", Weight::Cause, &actions, &values),
             });
-            cx.apply_and_persist(
-                &mut self.durable,
-                Write::Step(id, Record { status, actions, previous }, values, floor),
-            );
+            let record = Record { status, actions, previous };
+            cx.apply_and_persist(&mut self.durable, Write::Step(id, record, values, floor));
             self.event = Unhashed(event.map(|event| (id, event)));
         } else {
             because(cx, || match participant.records[&id].status {
@@ -135,21 +128,17 @@ impl Node {
         cx.send(COORDINATOR, Message::Done(id, (*status != StepStatus::Void).then(|| reads.collect())));
     }
 
-    pub(super) fn on_confirm(&mut self, cx: &mut Cx<'_, Saga>, id: u32) {
+    pub(super) fn on_confirm(&mut self, cx: &mut Cx<'_>, id: u32) {
         let participant = &self.durable.participant;
-        if let Some(record) =
-            participant.records.get(&id).filter(|record| record.status == StepStatus::Reserved).cloned()
-        {
+        if let Some(record) = participant.records.get(&id).filter(|record| record.status == StepStatus::Reserved) {
             let mut values = participant.values.clone();
             for action in &record.actions {
                 perform(&mut values, *action);
             }
             cx.note(notes::CONFIRMS, &[("id", Fact::count(id))]);
             because(cx, || why::step("saga.why.confirms", Weight::Cause, &record.actions, &values));
-            cx.apply_and_persist(
-                &mut self.durable,
-                Write::Step(id, Record { status: StepStatus::Done, ..record }, values, 0),
-            );
+            let record = Record { status: StepStatus::Done, ..record.clone() };
+            cx.apply_and_persist(&mut self.durable, Write::Step(id, record, values, 0));
             self.event = Unhashed(Some((id, StepEvent::Confirmed)));
         }
         trace!(cx, "confirm", id);
@@ -158,7 +147,7 @@ impl Node {
 
     /// Compensates or cancels a step. A compensation removes the step's effect and keeps that of every later step. It
     /// may fail, but it cannot be rejected.
-    pub(super) fn on_undo(&mut self, cx: &mut Cx<'_, Saga>, id: u32) {
+    pub(super) fn on_undo(&mut self, cx: &mut Cx<'_>, id: u32) {
         let participant = &self.durable.participant;
         let facts = [("id", Fact::count(id))];
         let record = participant.records.get(&id);

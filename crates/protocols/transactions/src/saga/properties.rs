@@ -68,10 +68,8 @@ impl Observer<Saga> for Monitor {
         let change = match event {
             StepEvent::Began(txn) => {
                 self.open.insert(*id, OpenTxn::new(txn));
-                let adding = txn
-                    .steps
-                    .iter()
-                    .filter(|(_, actions)| actions.iter().any(|action| matches!(action, Action::Add(..))));
+                let is_addition = |action: &Action| matches!(action, Action::Add(..));
+                let adding = txn.steps.iter().filter(|(_, actions)| actions.iter().any(is_addition));
                 if adding.clone().count() > self.longest_chain.0.len() {
                     self.longest_chain.0 = adding.map(|(node, _)| *node).collect();
                 }

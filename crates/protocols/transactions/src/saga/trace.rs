@@ -1,9 +1,8 @@
 //! Reconstructs a transaction's progress from the journal, because the nodes forget a transaction once it has ended.
 
-use super::coordinator::{Phase, placement};
-use super::notes;
+use super::coordinator::{Phase, split};
 use super::participant::StepStatus;
-use super::{COORDINATOR, Saga};
+use super::{COORDINATOR, Saga, notes};
 use crate::atomic_commit::op::{Action, Reply, Transaction};
 use consistory_kernel::{Map, ProcessId, World};
 use consistory_protocol_api::diagram::DiagramContext;
@@ -13,28 +12,12 @@ const NOTES_MAX: usize = 300;
 /// The number of recent client operations that are examined.
 const OPERATIONS_MAX: usize = 100;
 
-/// What a note reports.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
-    Began,
-    Executed,
-    Reserved,
-    Refused,
-    Confirmed,
-    Compensated,
-    Cancelled,
-    /// An undo arrived before its step.
-    Barred,
-    UndoFailed,
-    Completed,
-    RolledBack,
-}
-
 #[derive(Clone, Copy)]
 struct Event {
     txn: u32,
     node: ProcessId,
-    kind: Kind,
+    /// The id of the note, from [`notes`].
+    kind: &'static str,
 }
 
 /// A client's transaction, and its reply once the client has one.
@@ -95,7 +78,7 @@ impl<'a> Trace<'a> {
         for (id, txn) in open {
             requests.insert(*id, Request { client: txn.client, op: &txn.op, reply: None });
         }
-        let is_end = |event: &&Event| matches!(event.kind, Kind::Completed | Kind::RolledBack);
+        let is_end = |event: &&Event| matches!(event.kind, notes::COMPLETES | notes::UNDONE);
         let mut unfinished: Vec<u32> = open.keys().copied().collect();
         // The oldest may be stuck for as long as a partition lasts.
         if !cx.world.network().groups().is_empty() {
@@ -110,23 +93,19 @@ impl<'a> Trace<'a> {
         }
         let violated = || requests.iter().find(|(id, _)| Some(**id) == violated_txn(cx));
         let (id, op) = selected.or_else(violated).map(|(id, request)| (*id, request.op)).or(default_choice)?;
-        let begin = events.iter().position(|event| event.txn == id && event.kind == Kind::Began);
+        let begin = events.iter().position(|event| event.txn == id && event.kind == notes::BEGINS);
         events.drain(..begin.unwrap_or(0));
-        let is_rolled_back = events.iter().any(|event| event.txn == id && event.kind == Kind::RolledBack);
+        let is_rolled_back = events.iter().any(|event| event.txn == id && event.kind == notes::UNDONE);
         let ended = if is_rolled_back { Phase::Backward } else { Phase::Confirming };
         let (phase, has_ended) = open.get(&id).map_or((ended, true), |txn| (txn.phase, false));
         let mut trace = Self { id, op, phase, has_ended, steps: Vec::new(), events, requests };
-        let placement = placement(cx.world.node_count());
-        let mut parts = placement.split(op.actions());
-        for node in op.actions().iter().map(|action| placement.holder(action.key())) {
-            let Some(actions) = parts.remove(&node) else { continue };
+        for (node, actions) in split(op, cx.world.node_count()) {
             let step = trace.next_step(cx.world, node, actions);
             trace.steps.push(step);
         }
         Some(trace)
     }
 
-    /// Returns the client that has sent the transaction.
     pub(super) fn client(&self) -> Option<ProcessId> {
         Some(self.requests.get(&self.id)?.client)
     }
@@ -140,7 +119,7 @@ impl<'a> Trace<'a> {
         let is_awaited = open.is_some_and(|txn| txn.awaited(world.config().style).contains(&node));
         let is_acknowledged = open.is_some_and(|txn| self.steps.len() < txn.reads.len());
         let is_in_effect = status.is_some_and(|status| status != StepStatus::Void);
-        let has_run = has(Kind::Executed) || has(Kind::Reserved) || is_acknowledged || is_in_effect;
+        let has_run = has(notes::DOES) || has(notes::RESERVES) || is_acknowledged || is_in_effect;
         let is_void = status == Some(StepStatus::Void);
         let is_next = self.steps.iter().all(|step| step.forward == Progress::Done);
         let progress = |is_done: bool, has_failed: bool, phase: Phase| match (is_done, has_failed) {
@@ -149,13 +128,13 @@ impl<'a> Trace<'a> {
             (false, false) if is_awaited && self.phase == phase => Progress::Requested,
             (false, false) => Progress::Unreached,
         };
-        let is_undone = has(Kind::Compensated) || has(Kind::Cancelled) || has(Kind::Barred) || (has_run && is_void);
+        let is_undone = has(notes::COMPENSATES) || has(notes::CANCELS) || has(notes::BARS) || (has_run && is_void);
         Step {
             node,
             actions,
             forward: progress(has_run, is_void || (is_next && self.phase == Phase::Backward), Phase::Forward),
-            confirm: progress(has(Kind::Confirmed) || status == Some(StepStatus::Done), false, Phase::Confirming),
-            undo: progress(is_undone, has(Kind::UndoFailed), Phase::Backward),
+            confirm: progress(has(notes::CONFIRMS) || status == Some(StepStatus::Done), false, Phase::Confirming),
+            undo: progress(is_undone, has(notes::FAILS), Phase::Backward),
         }
     }
 
@@ -167,17 +146,17 @@ impl<'a> Trace<'a> {
         let mut bystanders = Vec::new();
         for event in &self.events {
             match (event.txn == self.id, event.kind) {
-                (true, Kind::Completed | Kind::RolledBack) => break,
-                (true, Kind::Executed | Kind::Confirmed) => applied.push(event.node),
-                (true, Kind::Compensated) => applied.retain(|node| *node != event.node),
-                (false, Kind::Executed | Kind::Reserved | Kind::Refused) if event.node == node => {
+                (true, notes::COMPLETES | notes::UNDONE) => break,
+                (true, notes::DOES | notes::CONFIRMS) => applied.push(event.node),
+                (true, notes::COMPENSATES) => applied.retain(|node| *node != event.node),
+                (false, notes::DOES | notes::RESERVES | notes::REFUSES) if event.node == node => {
                     let step = changing().find(|step| step.node == event.node);
                     let Some((step, request)) = step.zip(self.requests.get(&event.txn)) else { continue };
                     let is_used =
                         |action: &Action| request.op.actions().iter().any(|other| other.key() == action.key());
                     if step.actions.iter().any(|action| action.changes() && is_used(action)) {
                         let is_partial = changing().any(|other| !applied.contains(&other.node));
-                        let has_seen = event.kind != Kind::Refused && applied.contains(&event.node);
+                        let has_seen = event.kind != notes::REFUSES && applied.contains(&event.node);
                         let is_dirty = has_seen && (is_partial || step.undo == Progress::Done);
                         bystanders.push(Bystander { request: *request, is_dirty });
                     }
@@ -200,23 +179,9 @@ fn journal<'a>(cx: &DiagramContext<'a, Saga>) -> (Vec<Event>, Map<u32, Request<'
     let mut events = Vec::new();
     let mut requests = Map::new();
     for note in cx.notes().take(NOTES_MAX) {
-        let kind = match note.key {
-            notes::BEGINS => Kind::Began,
-            notes::DOES => Kind::Executed,
-            notes::RESERVES => Kind::Reserved,
-            notes::REFUSES => Kind::Refused,
-            notes::CONFIRMS => Kind::Confirmed,
-            notes::COMPENSATES => Kind::Compensated,
-            notes::CANCELS => Kind::Cancelled,
-            notes::BARS => Kind::Barred,
-            notes::FAILS => Kind::UndoFailed,
-            notes::COMPLETES => Kind::Completed,
-            notes::UNDONE => Kind::RolledBack,
-            _ => continue,
-        };
         let Some(txn) = note.number("id").and_then(|id| u32::try_from(id).ok()) else { continue };
-        events.push(Event { txn, node: note.actor(), kind });
-        if let Some(client) = note.process("client") {
+        events.push(Event { txn, node: note.actor(), kind: note.key });
+        if let (notes::BEGINS, Some(client)) = (note.key, note.process("client")) {
             let operation = operations.iter().find(|past| past.client == client && past.invoked_at <= note.time());
             requests.extend(operation.map(|past| (txn, Request { client, op: past.op, reply: past.reply })));
         }

@@ -17,7 +17,7 @@ use consistory_protocol_api::{ClientOp, Glyph, Render, forward};
 use consistory_scene::{Board, Card, Cell, Emphasis, Field, Sign, Strip, Text, Tone, Widget};
 
 impl Message {
-    fn id(&self) -> u32 {
+    pub(super) fn id(&self) -> u32 {
         let (Self::Do(id, ..) | Self::Done(id, _) | Self::Undo(id) | Self::Confirm(id) | Self::Settled(id, _)) = self;
         *id
     }
@@ -38,10 +38,9 @@ impl Render for Saga {
             true => ("saga.role.undoing", Emphasis::Tentative),
             false => ("saga.role.coordinator", Emphasis::Strong),
         };
+        let first_value = participant.values.first_key_value().map(|(key, value)| format!("{key}={value}"));
         Card {
-            badge: Text::plain(
-                participant.values.first_key_value().map(|(key, value)| format!("{key}={value}")).unwrap_or_default(),
-            ),
+            badge: Text::plain(first_value.unwrap_or_default()),
             timer: world.timers(id).first().map(|armed| arc("saga.timer", armed)),
             strip: Self::stored(&node.durable),
             fields: participant.values.iter().map(|(key, value)| data_field(key, value)).collect(),
@@ -54,23 +53,19 @@ impl Render for Saga {
     }
 
     fn stored(disk: &Durable) -> Option<Strip> {
-        let open = disk
-            .txns
-            .iter()
-            .map(|(id, txn)| Cell::new(format!("T{id}"), Tone::epoch((*id).into()), txn.op.label()).uncommitted());
+        let cell = |id: u32, title: Text| Cell::new(format!("T{id}"), Tone::epoch(id.into()), title);
+        let open = disk.txns.iter().map(|(id, txn)| cell(*id, txn.op.label()).uncommitted());
         let step = |(id, Record { status, actions, .. }): (&u32, &Record)| {
             let title = Transaction::new(actions).map_or_else(|| Text::key("saga.void"), |step| step.label());
-            let cell = Cell::new(format!("T{id}"), Tone::epoch((*id).into()), title);
+            let cell = cell(*id, title);
             match status {
                 StepStatus::Done => cell,
                 StepStatus::Reserved => cell.uncommitted(),
                 StepStatus::Void => Cell { label: format!("T{id}✗"), tone: Tone::Muted, ..cell },
             }
         };
-        Some(Strip::last(
-            "saga.cells",
-            open.chain(disk.participant.records.iter().map(step)).collect::<Vec<_>>().into_iter(),
-        ))
+        let cells: Vec<_> = open.chain(disk.participant.records.iter().map(step)).collect();
+        Some(Strip::last("saga.cells", cells.into_iter()))
     }
 
     forward! {
@@ -113,14 +108,8 @@ impl Render for Saga {
         let held = |id| {
             let Some(Durable { participant, .. }) = world.disk(id) else { return Vec::new() };
             let value = |(key, value): (&Key, &i64)| {
-                (
-                    *key,
-                    Cell::new(
-                        value.to_string(),
-                        if *value < 0 { Tone::Bad } else { Tone::Neutral },
-                        Text::plain(key.to_string()),
-                    ),
-                )
+                let tone = if *value < 0 { Tone::Bad } else { Tone::Neutral };
+                (*key, Cell::new(value.to_string(), tone, Text::plain(key.to_string())))
             };
             let mut cells: Vec<_> = participant.values.iter().map(value).collect();
             for (id, record) in participant.records.iter().filter(|(_, record)| record.status == StepStatus::Reserved) {
@@ -130,18 +119,14 @@ impl Render for Saga {
                         Action::Write(_, value) => format!("←{value}"),
                         Action::Read(_) => continue,
                     };
-                    cells.push((
-                        action.key(),
-                        Cell::new(label, Tone::epoch((*id).into()), Text::plain(format!("T{id}"))).uncommitted(),
-                    ));
+                    let cell = Cell::new(label, Tone::epoch((*id).into()), Text::plain(format!("T{id}")));
+                    cells.push((action.key(), cell.uncommitted()));
                 }
             }
             cells
         };
-        let total = nodes(world)
-            .filter_map(|id| world.disk(id))
-            .flat_map(|disk| disk.participant.values.values().copied())
-            .fold(0, i64::wrapping_add);
+        let values = nodes(world).filter_map(|id| world.disk(id)).flat_map(|disk| disk.participant.values.values());
+        let total = values.copied().fold(0, i64::wrapping_add);
         let figures = vec![field("saga.says.sum", total), field("saga.says.open", world.disk(COORDINATOR)?.txns.len())];
         Some(Board {
             exhibits: step_names::buttons(world).into_iter().chain([Widget::Figures(figures)]).collect(),

@@ -21,7 +21,6 @@ impl SagaTxn {
         Decision::new(text, weight).for_request(self.client, self.serial).on_card()
     }
 
-    /// Explains the requests that the coordinator sends.
     pub(super) fn explain_requests(&self, style: Style, awaited: &[ProcessId]) -> Decision {
         let key = match (self.phase, style) {
             (Phase::Forward, _) => "saga.why.forward",

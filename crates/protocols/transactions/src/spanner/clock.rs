@@ -131,9 +131,8 @@ impl Node {
             self.now = interval;
             cx.note("spanner.synchronises", &[("epsilon", Fact::Time(interval.uncertainty()))]);
             if self.clock.replace(clock).is_none() {
-                because(cx, || {
-                    Decision::cause(text!("spanner.why.joins", epsilon = Arg::Time(interval.uncertainty()))).on_card()
-                });
+                let epsilon = Arg::Time(interval.uncertainty());
+                because(cx, || Decision::cause(text!("spanner.why.joins", epsilon)).on_card());
                 self.join_shard(cx);
             }
         }

@@ -18,7 +18,7 @@ use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::axes;
 use consistory_protocol_api::internal::timeline_diagram::{History, TimeAxis, duration, minor_messages};
 use consistory_scene::diagram::{Block, CardDetail, Chart, Chip, Diagram, Lanes, Stroke};
-use consistory_scene::{Arg, Text, Tone, text};
+use consistory_scene::{Text, Tone, text};
 
 const SERVER: ProcessId = ProcessId(1);
 
@@ -34,10 +34,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Spanner>) -> Diagram {
     let world = cx.world;
     let now = cx.now();
     let Unhashed(statistics) = &world.monitor().statistics;
-    let exchanges: Vec<_> = match statistics.exchanges.get(&SERVER) {
-        Some(exchanges) => exchanges.iter().copied().collect(),
-        None => Vec::new(),
-    };
+    let exchanges: Vec<_> = statistics.exchanges.get(&SERVER).into_iter().flatten().copied().collect();
     let history = History::new(cx);
     let figure = if world.config().poll < LONG_POLL {
         Block::of(exchange_lanes(world, &history, exchanges.last()))
@@ -57,14 +54,13 @@ fn note(world: &World<Spanner>, now: Time, last: Option<&Synchronisation>) -> Te
     };
     let exchange = last.clock.exchange;
     let estimate = interval.earliest.midpoint(interval.latest);
-    let time_arg = |time| Arg::Text(Box::new(rounded(time)));
     text!(
         "spanner.diagram.exchange",
-        delay = time_arg(exchange.delay()),
+        delay = rounded(exchange.delay()),
         sign = if exchange.offset() < 0 { "−" } else { "" }.to_owned(),
-        offset = time_arg(exchange.offset().unsigned_abs()),
-        epsilon = time_arg(interval.uncertainty()),
-        error = time_arg(estimate.abs_diff(now))
+        offset = rounded(exchange.offset().unsigned_abs()),
+        epsilon = rounded(interval.uncertainty()),
+        error = rounded(estimate.abs_diff(now))
     )
 }
 
@@ -75,12 +71,8 @@ fn pending_timestamps(world: &World<Spanner>) -> Option<Vec<Time>> {
         Message::Time(times) => Some(times.to_vec()),
         _ => None,
     });
-    if in_flight.is_some() {
-        return in_flight;
-    }
-    // No message is in flight, but the master may be holding the request.
-    let t1_and_t2 = world.node(MASTER)?.time_requests.get(&SERVER)?;
-    Some(t1_and_t2.to_vec())
+    // If no message is in flight, the master may be holding the request.
+    in_flight.or_else(|| Some(world.node(MASTER)?.time_requests.get(&SERVER)?.to_vec()))
 }
 
 /// Draws the exchange that is under way. If there is none, draws the last exchange and the uncertainty interval that
@@ -98,11 +90,8 @@ fn exchange_lanes(world: &World<Spanner>, history: &History<'_>, last: Option<&S
     };
     // The true time at which the exchange started.
     let start = match timestamps.first() {
-        Some(t1) => {
-            // The duration is measured on the server's clock, which ignores the drift during the exchange.
-            let elapsed = local_end.saturating_sub(*t1);
-            end.saturating_sub(elapsed)
-        }
+        // The duration is measured on the server's clock, which ignores the drift during the exchange.
+        Some(t1) => end.saturating_sub(local_end.saturating_sub(*t1)),
         // There has been no exchange yet, so put the present in the middle of the axis.
         None => end.saturating_sub(WINDOW_MIN / 2),
     };
@@ -153,20 +142,14 @@ fn sawtooth(world: &World<Spanner>, now: Time, exchanges: &[Synchronisation]) ->
     // At each exchange, the uncertainty drops from its old value to its new one.
     let mut points = Vec::new();
     for exchange in exchanges {
-        if let Some(before) = exchange.before {
-            points.push((exchange.time, before.uncertainty()));
-        }
+        points.extend(exchange.before.map(|before| (exchange.time, before.uncertainty())));
         points.push((exchange.time, exchange.clock.interval.uncertainty()));
     }
-    if let Some(interval) = true_time(world, SERVER, now) {
-        points.push((now, interval.uncertainty()));
-    }
+    points.extend(true_time(world, SERVER, now).map(|interval| (now, interval.uncertainty())));
     let highest = points.iter().map(|(_, uncertainty)| *uncertainty).fold(UNCERTAINTY_SHOWN_MIN, Time::max);
     let headroom = highest / 5;
     // Both axes end at a round number.
-    let time_end = axes::end(now.max(LONG_POLL));
-    let uncertainty_end = axes::end(highest + headroom);
-    let ends = (time_end, uncertainty_end);
+    let ends = (axes::end(now.max(LONG_POLL)), axes::end(highest + headroom));
     let tick_formats = [seconds, duration];
     let mut chart = Chart::new("sawtooth", Text::key("spanner.diagram.sawtooth"), ends, tick_formats);
     if let Some(&(time, uncertainty)) = points.last() {

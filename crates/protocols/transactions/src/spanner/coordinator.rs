@@ -4,8 +4,7 @@ use super::layout::{Layout, Shard};
 use super::message::{Access, Command, List, Message, Part, TxnId, Version};
 use super::node::{Node, Phase, Report};
 use super::stalls::Wait;
-use super::why;
-use super::{Cx, RETRY_TICKS, Spanner};
+use super::{Cx, RETRY_TICKS, Spanner, why};
 use crate::atomic_commit::op::{Action, Reply, Transaction};
 use consistory_kernel::{Fact, Map, MarkKind, ProcessId, Request, Response, Set, Time, trace};
 use consistory_protocol_api::blocks::kv::Key;
@@ -125,6 +124,11 @@ impl Node {
         }
     }
 
+    pub(super) fn is_in_commit_wait(&self) -> bool {
+        let mut transactions = self.leader.iter().flat_map(|leader| leader.transactions.values());
+        transactions.any(|transaction| matches!(transaction.phase, Phase::CommitWait(_)))
+    }
+
     /// Notes which commit timestamps have passed, and returns the next that has not.
     pub(super) fn end_commit_waits(&mut self) -> Option<Time> {
         let timestamp = |(txn, it): (&TxnId, &Coordination)| {
@@ -144,11 +148,8 @@ impl Node {
         let TxnId { client, serial, .. } = part.txn;
         if self.end(cx, part.txn, Some(part.timestamp)).is_some() {
             trace!(cx, "announce");
-            cx.mark(
-                MarkKind::Commit,
-                "spanner.commits",
-                &[("client", Fact::Process(client)), ("timestamp", Fact::Time(part.timestamp))],
-            );
+            let facts = [("client", Fact::Process(client)), ("timestamp", Fact::Time(part.timestamp))];
+            cx.mark(MarkKind::Commit, "spanner.commits", &facts);
             let key =
                 if part.timestamp < self.now.earliest { "spanner.why.commits" } else { "spanner.why.commits_early" };
             because(cx, || part.txn.at(key, part.timestamp, self));
@@ -195,9 +196,8 @@ impl Node {
             if coordination.ticks >= self.backoff.request_ticks(cx.config(), txn.client) {
                 trace!(cx, "abandon", txn.client);
                 cx.note("spanner.abandons", &[("client", Fact::Process(txn.client))]);
-                because(cx, || {
-                    why::abandons(cx, txn.client, txn.serial, &coordination.awaited.iter().copied().collect::<Vec<_>>())
-                });
+                let shards = || coordination.awaited.iter().copied().collect::<Vec<_>>();
+                because(cx, || why::abandons(cx, txn.client, txn.serial, &shards()));
                 self.backoff.on_abandoned(cx.config(), txn.client);
                 self.reports.0.push(Report::TimedOut(Wait::Attempt(txn)));
                 self.end(cx, txn, None);
@@ -221,10 +221,8 @@ impl Node {
         leader.attempts += 1;
         let txn = TxnId { attempt: leader.attempts, ..txn };
         let phase = Phase::Reading;
-        leader.transactions.insert(
-            txn,
-            Coordination { transaction, phase, awaited: Set::new(), read: Map::new(), prepared: 0, ticks: 0 },
-        );
+        let state = Coordination { transaction, phase, awaited: Set::new(), read: Map::new(), prepared: 0, ticks: 0 };
+        leader.transactions.insert(txn, state);
         self.enter(cx, txn, phase);
     }
 

@@ -62,8 +62,7 @@ pub(super) fn violation(world: &World<Spanner>, violation: &Violation) -> Option
     // `first` under a heading.
     let (subject, [first, second]) = *world.monitor().evidence.0.get(&violation.property)?;
     let alert = |key| {
-        let sentence = Text::key(key).with("subject", subject.into());
-        let sentence = sentence.with("first", Arg::Time(first)).with("second", Arg::Time(second));
+        let sentence = text!(key, subject = Arg::from(subject), first = Arg::Time(first), second = Arg::Time(second));
         Alert::new(sentence).marking(violation.nodes.iter().copied())
     };
     Some(match violation.property {
@@ -150,11 +149,8 @@ fn lanes(cx: &DiagramContext<'_, Spanner>, history: &History<'_>) -> Lanes {
             // The shard has no leader. This replica cannot vote for a new leader until its clock has certainly passed
             // the time `lease_vote`.
             let vote = Chip::new(stamped("spanner.diagram.lease_vote", node.durable.lease_vote));
-            axis.lanes.labelled_span(
-                lane,
-                history.now..node.durable.lease_vote.max(history.now),
-                vote.tone(COMMIT).dashed(),
-            );
+            let span = history.now..node.durable.lease_vote.max(history.now);
+            axis.lanes.labelled_span(lane, span, vote.tone(COMMIT).dashed());
         } else {
             draw_versions(&mut axis, lane, node);
         }
@@ -191,10 +187,7 @@ fn window(cx: &DiagramContext<'_, Spanner>, now: Time) -> Range<Time> {
     // The operations are listed from the latest to the earliest. Going back in time, extend the burst to each operation
     // that was invoked less than `gap_max` before the burst's start.
     let gap_max = WINDOW - FUTURE;
-    let burst_start = invocations.reduce(|burst_start, invoked_at| {
-        let is_in_burst = burst_start < invoked_at + gap_max;
-        if is_in_burst { invoked_at } else { burst_start }
-    });
+    let burst_start = invocations.reduce(|start, earlier| if start < earlier + gap_max { earlier } else { start });
     let start = burst_start.unwrap_or(0).saturating_sub(MARGIN).max(earliest_start);
     // A written walkthrough keeps one scale for all its steps.
     let is_fitted = cx.selected_client().is_some();
@@ -217,11 +210,8 @@ fn trail_stroke(world: &World<Spanner>, step: &PastStep<'_>) -> Option<Stroke> {
     let has_no_transactions = world.monitor().statistics.0.phases.is_empty();
     let is_about_clock = |violation: &Violation| violation.property == properties::TRUE_TIME;
     let is_only_about_clocks = has_no_transactions && world.violations().iter().all(is_about_clock);
-    let is_shown = if ends.contains(&MASTER) {
-        is_only_about_clocks && world.node_count() <= ALL_CLOCKS_NODES_MAX
-    } else {
-        is_notable
-    };
+    let shows_master = is_only_about_clocks && world.node_count() <= ALL_CLOCKS_NODES_MAX;
+    let is_shown = if ends.contains(&MASTER) { shows_master } else { is_notable };
     is_shown.then_some(Stroke::FAINT)
 }
 
@@ -258,29 +248,20 @@ fn stamped(key: &'static str, time: Time) -> Text {
     text!(key, time = stamp(time).to_string())
 }
 
-/// Returns whether a server is in a commit wait.
-fn is_in_commit_wait(node: &Node) -> bool {
-    let mut transactions = node.leader.iter().flat_map(|leader| leader.transactions.values());
-    transactions.any(|transaction| matches!(transaction.phase, Phase::CommitWait(_)))
-}
-
 /// Returns a chip that says why a server delays others: reads wait for its safe time, or transactions hold locks. The
 /// locks are not shown during a commit wait.
 fn delay_chip(world: &World<Spanner>, node: &Node) -> Option<Chip> {
     if !node.reads.waiting.is_empty() {
         let time = node.store.safe_time();
         // The long text is "read waits: safe only up to …", and the short text is "safe time …".
-        return Some(
-            Chip::new(stamped("spanner.diagram.unsafe", time))
-                .or_shorter(stamped("spanner.diagram.safe", time))
-                .strong(),
-        );
+        let chip = Chip::new(stamped("spanner.diagram.unsafe", time));
+        return Some(chip.or_shorter(stamped("spanner.diagram.safe", time)).strong());
     }
     let locks = node.leader.iter().flat_map(|leader| leader.locks.iter());
     let holders: Vec<ProcessId> =
         locks.filter(|(_, holder)| !holder.held.is_empty()).map(|(txn, _)| txn.client).collect();
     let text = text!("spanner.diagram.locked", clients = names(world, &holders));
-    (!holders.is_empty() && !is_in_commit_wait(node)).then(|| Chip::new(text).tone(Tone::Client))
+    (!holders.is_empty() && !node.is_in_commit_wait()).then(|| Chip::new(text).tone(Tone::Client))
 }
 
 /// Draws two overlapping leases of a shard: the new one, which begins at `time`, and the rest of the old one.

@@ -44,7 +44,6 @@ const ABANDON_TICKS: u32 = 10;
 
 type Cx<'a> = consistory_kernel::Cx<'a, Spanner>;
 
-/// The Spanner protocol.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Spanner;
 

@@ -9,7 +9,7 @@ use super::replication::{Durable, Leader};
 use super::stalls::Wait;
 use super::store::Store;
 use super::{Cx, MASTER, Spanner};
-use consistory_kernel::{Event, Map, NodeSet, ProcessId, Response, Time, trace};
+use consistory_kernel::{Event, Map, NodeSet, ProcessId, Request, Response, Time, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::decisions::{Decision, because};
@@ -65,7 +65,6 @@ pub(super) enum Report {
     },
 }
 
-/// A running node.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Node {
     /// All that the time master keeps: the first two timestamps of each open request.
@@ -109,12 +108,11 @@ impl Node {
             Event::Client(request) if self.clock.is_none() => {
                 trace!(cx, "unsynchronised");
                 trace!(cx, "redirect-early");
+                let Request { client, serial, .. } = request;
                 because(cx, || {
-                    Decision::cause(text!("spanner.why.no_time"))
-                        .missing([MASTER])
-                        .for_request(request.client, request.serial)
+                    Decision::cause(text!("spanner.why.no_time")).missing([MASTER]).for_request(client, serial)
                 });
-                cx.reply(request.client, request.serial, Response::Redirect(cx.peer_after(cx.me())));
+                cx.reply(client, serial, Response::Redirect(cx.peer_after(cx.me())));
             }
             Event::Client(request) if request.op.actions().iter().any(|action| action.changes()) => {
                 self.on_read_write(cx, request);

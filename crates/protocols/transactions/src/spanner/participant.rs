@@ -2,8 +2,7 @@
 
 use super::message::{Access, Command, Message, Part, TxnId};
 use super::node::{Node, Phase, Report};
-use super::why;
-use super::{Cx, Mutant, RETRY_TICKS};
+use super::{Cx, Mutant, RETRY_TICKS, why};
 use consistory_kernel::{Fact, Map, Time, trace};
 use consistory_protocol_api::decisions::{Weight, because};
 use consistory_scene::text;
@@ -113,12 +112,8 @@ impl Node {
         };
         trace!(cx, "log-finish");
         if core::mem::replace(&mut holder.stage, Stage::Finishing) == Stage::Prepared {
-            because(cx, || {
-                txn.decision(
-                    Weight::Cause,
-                    text!(if timestamp.is_some() { "spanner.why.finishes" } else { "spanner.why.discards" }),
-                )
-            });
+            let key = if timestamp.is_some() { "spanner.why.finishes" } else { "spanner.why.discards" };
+            because(cx, || txn.decision(Weight::Cause, text!(key)));
             self.log(cx, &Command::Finish(txn, timestamp));
         }
     }
@@ -133,18 +128,14 @@ impl Node {
         overdue.retain(|txn| txn.shard != self.shard && self.is_ready());
         for txn in overdue {
             trace!(cx, "inquire", txn.client);
+            let leader = self.leader_of(cx, txn.shard);
             if cx.has_mutant(Mutant::AbortInDoubt) {
-                because(cx, || {
-                    txn.decision(Weight::Step, text!("spanner.why.aborts_alone"))
-                        .missing([self.leader_of(cx, txn.shard)])
-                });
+                because(cx, || txn.decision(Weight::Step, text!("spanner.why.aborts_alone")).missing([leader]));
                 self.on_decision(cx, txn, None);
             } else {
                 if self.store.prepared.contains_key(&txn) {
                     let weight = Weight::Attempt("spanner.why.asked");
-                    because(cx, || {
-                        txn.decision(weight, text!("spanner.why.inquires")).missing([self.leader_of(cx, txn.shard)])
-                    });
+                    because(cx, || txn.decision(weight, text!("spanner.why.inquires")).missing([leader]));
                 }
                 self.send_to_shard(cx, txn.shard, &Message::Inquire(txn));
             }
@@ -173,10 +164,8 @@ impl Node {
     }
 
     fn wound(&mut self, cx: &mut Cx<'_>, older: TxnId, victim: TxnId) {
-        let Some(holder) = self.locks().get_mut(&victim).filter(|it| !it.is_wounded && it.stage != Stage::Finishing)
-        else {
-            return;
-        };
+        let holder = self.locks().get_mut(&victim);
+        let Some(holder) = holder.filter(|it| !it.is_wounded && it.stage != Stage::Finishing) else { return };
         trace!(cx, "wound", victim.client);
         holder.is_wounded = true;
         let loses_locks = holder.stage < Stage::Prepared || cx.has_mutant(Mutant::WoundPrepared);

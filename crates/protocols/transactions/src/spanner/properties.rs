@@ -38,7 +38,6 @@ properties! { "spanner.property." {
 /// The number of transactions whose outcomes are compared.
 const OUTCOMES_MAX: usize = 256;
 
-/// Checks the properties.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Monitor {
     /// The commit timestamp of each recent transaction, and when a shard first applied its outcome.
@@ -84,10 +83,9 @@ impl Observer<Spanner> for Monitor {
                 Report::Entered(client, phase) => checks.phase(*client, *phase),
                 Report::Finished(index, part, commit) if *index > checked => {
                     checks.outcome(part.txn, *commit, observation.time);
-                    part.accesses
-                        .iter()
-                        .zip(commit.iter().cycle())
-                        .for_each(|(access, timestamp)| checks.access(access, *timestamp));
+                    if let Some(timestamp) = *commit {
+                        part.accesses.iter().for_each(|access| checks.access(access, timestamp));
+                    }
                 }
                 Report::Served(key, timestamp, version) => {
                     checks.read(STABLE_SNAPSHOTS, *key, *timestamp, version.timestamp);

@@ -4,8 +4,7 @@ use super::layout::{Layout, Shard};
 use super::message::{Message, ReadId, Version};
 use super::node::{Node, Phase, Report, Timer};
 use super::stalls::Wait;
-use super::why;
-use super::{Cx, Mutant, RETRY_TICKS, Spanner};
+use super::{Cx, Mutant, RETRY_TICKS, Spanner, why};
 use crate::atomic_commit::op::Reply;
 use consistory_kernel::{Fact, Map, ProcessId, Request, Response, trace};
 use consistory_protocol_api::blocks::kv::Key;
@@ -52,12 +51,8 @@ impl Node {
         self.reports.0.push(Report::Entered(client, Phase::Snapshot(timestamp)));
         let id = ReadId { client, serial, timestamp };
         let layout = cx.config().layout;
-        let reader = Reader {
-            id,
-            keys: op.actions().iter().map(|action| action.key()).collect(),
-            versions: Map::new(),
-            ticks: 0,
-        };
+        let keys = op.actions().iter().map(|action| action.key()).collect();
+        let reader = Reader { id, keys, versions: Map::new(), ticks: 0 };
         for (shard, keys) in reader.missing(layout).iter() {
             self.send(cx, layout.nearest(*shard, cx.me()), Message::ReadAt(id, keys.clone()));
         }
@@ -75,10 +70,8 @@ impl Node {
         if is_new && !self.is_safe(cx, id) {
             self.reports.0.push(Report::ReadWaits);
             because(cx, || self.explain_read_wait(cx, id));
-            cx.note(
-                "spanner.read_waits",
-                &[("timestamp", Fact::Time(id.timestamp)), ("safe", Fact::Time(self.store.safe_time()))],
-            );
+            let facts = [("timestamp", Fact::Time(id.timestamp)), ("safe", Fact::Time(self.store.safe_time()))];
+            cx.note("spanner.read_waits", &facts);
         }
     }
 

@@ -180,9 +180,8 @@ impl Node {
         trace!(cx, "is-elected", self.votes);
         if 2 * self.votes.count() > cx.config().layout.size(self.shard) {
             trace!(cx, "lead");
-            because(cx, || {
-                self.role("spanner.why.leads", if term == 1 { Weight::Cause } else { Weight::Milestone }).uses(cx.me())
-            });
+            let weight = if term == 1 { Weight::Cause } else { Weight::Milestone };
+            because(cx, || self.role("spanner.why.leads", weight).uses(cx.me()));
             let first = self.durable.log.last_index() + 1;
             let replicas =
                 cx.config().layout.replicas(self.shard).map(|id| (id, Progress { next: first, ..Progress::default() }));
@@ -329,9 +328,8 @@ impl Node {
         if term > self.durable.term {
             trace!(cx, "newer-term", term);
             cx.apply_and_persist(&mut self.durable, Record::Term(term, None));
-            because(cx, || {
-                self.role("spanner.why.higher_term", if self.leader.is_some() { Weight::Step } else { Weight::Cause })
-            });
+            let weight = if self.leader.is_some() { Weight::Step } else { Weight::Cause };
+            because(cx, || self.role("spanner.why.higher_term", weight));
             self.step_down(cx);
         }
     }
@@ -381,10 +379,8 @@ impl Node {
         replica.next += saturating_u32(entries.len());
         let sent = self.now.earliest;
         let lease = cx.config().lease;
-        cx.send(
-            to,
-            Message::Append(Append { term: *term, previous, entries, commit: self.commit, sent, lease, promise }),
-        );
+        let append = Append { term: *term, previous, entries, commit: self.commit, sent, lease, promise };
+        cx.send(to, Message::Append(append));
     }
 }
 

@@ -1,7 +1,7 @@
 //! The [`Spec`] implementation: metadata, default setup, metrics, scenario conditions and the oracle.
 
 use super::layout::Layout;
-use super::node::Phase;
+use super::node::Node;
 use super::view::{leader, true_time};
 use super::{Config, MASTER, Mutant, Spanner, properties};
 use consistory_checks::Model;
@@ -65,12 +65,10 @@ impl Spec for Spanner {
         }
         let id = names_of(world).parse(0, words.get(1)?)?;
         let node = world.node(id);
-        let mut transactions =
-            node.iter().flat_map(|node| &node.leader).flat_map(|leader| leader.transactions.values());
         Some(match *words {
             ["leader", _] => node.and_then(|node| leader(world, node.shard)).is_some_and(|(leader, _)| leader == id),
             ["prepared", _] => node.is_some_and(|node| !node.store.prepared.is_empty()),
-            ["committing", _] => transactions.any(|transaction| matches!(transaction.phase, Phase::CommitWait(_))),
+            ["committing", _] => node.is_some_and(Node::is_in_commit_wait),
             ["stores", _, key, value] => {
                 let key = Key::parse(key)?;
                 let value = value.parse().ok()?;
@@ -88,9 +86,8 @@ impl Spec for Spanner {
     /// Requires that the replicas of each shard have the same values, and that the history is strictly serializable.
     fn oracle(state: &FinalState<'_, Self>) -> Result<(), OracleError> {
         let latest = |id| {
-            state
-                .node(id)
-                .map(|node| node.store.versions.0.iter().map(|(key, chain)| (key, chain.last())).collect::<Vec<_>>())
+            let chains = state.node(id)?.store.versions.0.iter();
+            Some(chains.map(|(key, chain)| (key, chain.last())).collect::<Vec<_>>())
         };
         for (id, node) in state.nodes().filter(|(id, _)| *id != MASTER) {
             require(latest(id) == latest(state.config().layout.first(node.shard)), "convergence of the replicas")?;
@@ -101,8 +98,6 @@ impl Spec for Spanner {
 
 fn dispensable(world: &World<Spanner>) -> Vec<ProcessId> {
     let layout = world.config().layout;
-    (0..layout.shards)
-        .filter(|shard| layout.size(*shard) >= 3)
-        .filter_map(|shard| Some(leader(world, shard)?.0))
-        .collect()
+    let replicated = (0..layout.shards).filter(|shard| layout.size(*shard) >= 3);
+    replicated.filter_map(|shard| Some(leader(world, shard)?.0)).collect()
 }

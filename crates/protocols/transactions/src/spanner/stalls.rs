@@ -73,13 +73,11 @@ impl Stalls {
             self.succeed(Subject::Shard(node.shard), node.durable.term);
         }
         for report in &node.reports.0 {
-            if let Report::TimedOut(wait) = *report {
-                self.time_out(server, node.shard, wait);
-            } else if let Report::LateResponse(wait) = *report {
-                // A response has arrived that the server no longer waits for.
-                self.record_late_response(server, node.shard, wait);
-            } else if let Report::Succeeded { client, serial } = *report {
-                self.succeed(Subject::Client(client), serial);
+            match *report {
+                Report::TimedOut(wait) => self.time_out(server, node.shard, wait),
+                Report::LateResponse(wait) => self.record_late_response(server, node.shard, wait),
+                Report::Succeeded { client, serial } => self.succeed(Subject::Client(client), serial),
+                _ => {}
             }
         }
     }

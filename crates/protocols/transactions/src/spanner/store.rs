@@ -12,10 +12,8 @@ pub(super) struct Versions(pub(super) Map<Key, Chunks<Version>>);
 
 impl Versions {
     pub(super) fn newest_first(&self, key: Key) -> impl Iterator<Item = Version> {
-        self.0
-            .get(&key)
-            .into_iter()
-            .flat_map(|chain| (0..chain.len()).rev().filter_map(|index| chain.get(index).copied()))
+        let chains = self.0.get(&key).into_iter();
+        chains.flat_map(|chain| (0..chain.len()).rev().filter_map(|index| chain.get(index).copied()))
     }
 
     pub(super) fn at(&self, key: Key, timestamp: Time) -> Version {
@@ -123,10 +121,8 @@ impl Node {
             leader.assigned = leader.assigned.max(commit.unwrap_or(0));
         }
         let Some(timestamp) = commit else { return };
-        for access in part.accesses.iter() {
-            if access.write.is_some() {
-                self.store.versions.add(access.key, Version { timestamp, value: access.write });
-            }
+        for access in part.accesses.iter().filter(|access| access.write.is_some()) {
+            self.store.versions.add(access.key, Version { timestamp, value: access.write });
         }
     }
 }

@@ -4,8 +4,7 @@ use super::clock::{self, Interval};
 use super::layout::Shard;
 use super::message::{Access, Command, Message, Version};
 use super::node::{Node, Timer};
-use super::stalls;
-use super::{MASTER, Spanner, clock_diagram, diagram, why};
+use super::{MASTER, Spanner, clock_diagram, diagram, stalls, why};
 use crate::atomic_commit::op::values_text;
 use consistory_kernel::{MS, ProcessId, Time, World};
 use consistory_protocol_api::blocks::cards::{field, first_entries, plain_card, sign, text_field, timer_arc};
@@ -39,12 +38,10 @@ impl Render for Spanner {
             None => ("raft.role.candidate", Emphasis::Tentative),
         };
         let now = true_time(world, id, world.time()).map(|now| field("spanner.field.now", interval_text(now)));
+        let safe = text_field("spanner.field.safe", duration(node.store.safe_time()));
         Card {
             timer: timer_arc(world, id, Timer::Election, "spanner.timer.election"),
-            fields: now
-                .into_iter()
-                .chain([text_field("spanner.field.safe", duration(node.store.safe_time()))])
-                .collect(),
+            fields: now.into_iter().chain([safe]).collect(),
             ..plain_card(world, id, role, emphasis)
         }
     }
@@ -64,10 +61,8 @@ impl Render for Spanner {
         let mut fields = Self::card(world, id, node).fields;
         if id != MASTER {
             fields.push(field("spanner.field.term", node.durable.term));
-            fields.push(field(
-                "spanner.field.applied",
-                format!("{} / {}", node.store.applied, node.durable.log.last_index()),
-            ));
+            let applied = format!("{} / {}", node.store.applied, node.durable.log.last_index());
+            fields.push(field("spanner.field.applied", applied));
             fields.push(text_field("spanner.field.lease_vote", duration(node.durable.lease_vote)));
         }
         fields
@@ -131,13 +126,12 @@ impl Render for Spanner {
     fn board(world: &World<Self>) -> Option<Board> {
         let cells = |id| {
             let Some(node) = world.node(id) else { return Vec::new() };
-            let cell = |key, version: Version| {
-                (
-                    key,
-                    Cell::new(values_text(&[version.value]), tone(node.shard), Text::plain(version_text(key, version))),
-                )
+            let cell = |key: &Key| {
+                let version = node.store.versions.latest(*key);
+                let title = Text::plain(version_text(*key, version));
+                (*key, Cell::new(values_text(&[version.value]), tone(node.shard), title))
             };
-            node.store.versions.0.keys().map(|key| cell(*key, node.store.versions.latest(*key))).collect()
+            node.store.versions.0.keys().map(cell).collect()
         };
         let board = replica_table::board("spanner.says.board", world.node_count(), &cells);
         Some(Board { exhibits: vec![metrics::widget(world)], ..board })
@@ -164,8 +158,7 @@ pub(super) fn leader(world: &World<Spanner>, shard: Shard) -> Option<(ProcessId,
 
 /// Returns the shards and the clients that are stalled for lack of backoff.
 pub(super) fn stalled(world: &World<Spanner>) -> impl Iterator<Item = stalls::Subject> {
-    let subjects = if world.config().backoff { None } else { Some(world.monitor().stalls.0.subjects()) };
-    subjects.into_iter().flatten()
+    world.monitor().stalls.0.subjects().filter(|_| !world.config().backoff)
 }
 
 fn has_lease(world: &World<Spanner>, id: ProcessId, node: &Node) -> bool {

@@ -4,9 +4,8 @@ use super::layout::{Shard, shard_name};
 use super::message::{ReadId, TxnId, Version};
 use super::node::{Node, Phase};
 use super::participant::{Holder, blockers};
-use super::stalls;
 use super::view::{leader, stalled, stamp, true_time};
-use super::{Cx, Mutant, Spanner};
+use super::{Cx, Mutant, Spanner, stalls};
 use crate::atomic_commit::why::first_values;
 use consistory_kernel::{Map, ProcessId, Time, World};
 use consistory_protocol_api::blocks::kv::Key;
@@ -46,7 +45,6 @@ impl Node {
         }
     }
 
-    /// Explains why a read must wait.
     pub(super) fn explain_read_wait(&self, cx: &Cx<'_>, id: ReadId) -> Decision {
         let timestamp = Arg::Time(id.timestamp);
         let prepared = self.store.prepared.values().find(|part| part.timestamp <= id.timestamp);
@@ -122,17 +120,13 @@ pub(super) fn summary(world: &World<Spanner>, now: Time) -> Text {
     if let Some(shard) = (0..world.config().layout.shards).find(|shard| leader(world, *shard).is_none()) {
         return text!("spanner.why.no_leader", shard = shard_name(shard).to_owned());
     }
-    if let Some(wait) = waits(world, now).into_iter().next() {
-        return wait;
-    }
-    stalled(world).next().map_or(Text::key("spanner.why.idle"), stall_text)
+    let wait = waits(world, now).into_iter().next();
+    wait.unwrap_or_else(|| stalled(world).next().map_or(Text::key("spanner.why.idle"), stall_text))
 }
 
 fn stall_text(subject: stalls::Subject) -> Text {
     match subject {
-        stalls::Subject::Shard(shard) => {
-            text!("spanner.why.shard_stalled", shard = shard_name(shard).to_owned())
-        }
+        stalls::Subject::Shard(shard) => text!("spanner.why.shard_stalled", shard = shard_name(shard).to_owned()),
         stalls::Subject::Client(client) => text!("spanner.why.client_stalled", client),
     }
 }

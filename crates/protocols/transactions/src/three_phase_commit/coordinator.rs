@@ -3,10 +3,8 @@
 use super::message::Message;
 use super::mutants::Mutant;
 use super::node::{CoordinatorState, Node, SiteTxn, Stage, role};
-use super::notes;
 use super::record::Record;
-use super::why;
-use super::{MANAGER, ThreePhaseCommit, Timer};
+use super::{Cx, MANAGER, ThreePhaseCommit, Timer, notes, why};
 use crate::atomic_commit::checker::MonitorEvent;
 use crate::atomic_commit::notes::ASKS;
 use crate::atomic_commit::op::Reply;
@@ -14,31 +12,19 @@ use crate::atomic_commit::site::CommitProtocol;
 use crate::atomic_commit::why::{awaits, decides, ids, next_entry, records, times_out};
 use crate::atomic_commit::work::wake;
 use crate::atomic_commit::{Member, TxnId, TxnOutcome, Vote, fact, number};
-use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId, trace};
+use consistory_kernel::{Fact, MarkKind, NodeSet, ProcessId, trace};
 use consistory_protocol_api::decisions::Decision;
 use consistory_scene::text;
 
 impl Node {
     /// Phase 1: the manager sends a vote request to every participant.
-    pub(super) fn coordinate(
-        &mut self,
-        cx: &mut Cx<'_, ThreePhaseCommit>,
-        txn: TxnId,
-        members: &[Member],
-        reads: Vec<Option<i64>>,
-    ) {
+    pub(super) fn coordinate(&mut self, cx: &mut Cx<'_>, txn: TxnId, members: &[Member], reads: Vec<Option<i64>>) {
         self.site.past.begin(txn);
         trace!(cx, "begin", txn.fact());
         records(cx, &self.site.log, txn, || awaits("transaction.why.collects", ids(members)));
-        self.force(cx, Record::Start { txn, members: members.to_vec() });
-        let mut part = SiteTxn {
-            members: members.to_vec(),
-            reads,
-            lead: Some(CoordinatorState::Votes(NodeSet::EMPTY)),
-            ..SiteTxn::working()
-        };
-        part.up = part.group();
-        self.site.parts.insert(txn, part);
+        self.site.force(cx, Record::Start { txn, members: members.to_vec() });
+        let lead = Some(CoordinatorState::Votes(NodeSet::EMPTY));
+        self.site.parts.insert(txn, SiteTxn { reads, lead, ..SiteTxn::new(members, Stage::Working) });
         cx.note(ASKS, &[fact(txn), number("participants", members.len())]);
         for id in members.iter().map(|member| member.id) {
             self.send_staggered(cx, id, Message::VoteReq { txn, members: members.to_vec() });
@@ -47,7 +33,7 @@ impl Node {
     }
 
     /// Commits in a single-node cluster, where no agreement is needed.
-    pub(super) fn commit_alone(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId, reads: Vec<Option<i64>>) {
+    pub(super) fn commit_alone(&mut self, cx: &mut Cx<'_>, txn: TxnId, reads: Vec<Option<i64>>) {
         let members = vec![Member { id: MANAGER, life: self.site.life }];
         let changes = self.site.store.changes(txn);
         self.site.happened.push(MonitorEvent::Voted { txn, vote: Vote::Yes });
@@ -57,19 +43,17 @@ impl Node {
         if let Some(part) = self.site.parts.get_mut(&txn) {
             part.reads = reads;
         }
-        trace!(cx, "decide", Fact::Word(TxnOutcome::Commit.word()));
+        trace!(cx, "decide", TxnOutcome::Commit.fact());
         trace!(cx, "force-decision");
         self.finish(cx, txn, TxnOutcome::Commit);
     }
 
     /// Arms the timeout after which processes that have not responded count as failed.
-    pub(super) fn wait_for_round(cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
-        let timeout = cx.config().round_timeout;
-        cx.set_timer(Timer::Round(txn), timeout..=timeout);
+    pub(super) fn wait_for_round(cx: &mut Cx<'_>, txn: TxnId) {
+        cx.set_timer_after(Timer::Round(txn), cx.config().round_timeout);
     }
 
-    /// Handles a participant's vote.
-    pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId, vote: Vote) {
+    pub(super) fn on_vote(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId, vote: Vote) {
         trace!(cx, "on-vote", from, Fact::Word(vote.word()));
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         let members = part.group().without(MANAGER);
@@ -103,7 +87,7 @@ impl Node {
     }
 
     /// Starts phase 2 after all participants have voted yes.
-    fn on_all_yes(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
+    fn on_all_yes(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         if cx.has_mutant(Mutant::SkipPreCommit) {
             cx.mark(MarkKind::Milestone, notes::DECIDES_SKIPS, &[fact(txn)]);
             self.decide(cx, txn, TxnOutcome::Commit);
@@ -116,7 +100,7 @@ impl Node {
     }
 
     /// Phase 2: logs that all voted yes, sends PRE-COMMIT to `waiting`, and waits for their acknowledgements.
-    pub(super) fn pre_commit(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId, waiting: NodeSet) {
+    pub(super) fn pre_commit(&mut self, cx: &mut Cx<'_>, txn: TxnId, waiting: NodeSet) {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         part.lead = Some(CoordinatorState::Acks { waiting });
         trace!(cx, "pre-commit", waiting);
@@ -124,7 +108,7 @@ impl Node {
             part.stage = Stage::Committable;
             let reads = part.reads.clone();
             if !cx.has_mutant(Mutant::ForgetDecision) || cx.me() != MANAGER {
-                self.force(cx, Record::PreCommit { txn, reads });
+                self.site.force(cx, Record::PreCommit { txn, reads });
             }
         }
         if waiting.is_empty() {
@@ -138,7 +122,7 @@ impl Node {
     }
 
     /// Handles the acknowledgement of a PRE-COMMIT.
-    pub(super) fn on_ack(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
+    pub(super) fn on_ack(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId) {
         trace!(cx, "on-ack");
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         let Some(CoordinatorState::Acks { waiting }) = &mut part.lead else { return };
@@ -150,7 +134,7 @@ impl Node {
     }
 
     /// Commits, because no operational process is uncertain any more.
-    pub(super) fn on_all_acknowledged(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
+    pub(super) fn on_all_acknowledged(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         trace!(cx, "all-acked");
         cx.mark(MarkKind::Commit, notes::DECIDES_COMMIT, &[fact(txn)]);
         records(cx, &self.site.log, txn, || why::commits(cx.me(), &self.site.parts[&txn]));
@@ -159,8 +143,8 @@ impl Node {
 
     /// Treats the processes that did not respond in time as failed. A missing vote counts as no; a missing state or
     /// acknowledgement is ignored.
-    pub(super) fn on_round_timeout(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
-        let Some(part) = self.site.parts.get_mut(&txn) else { return };
+    pub(super) fn on_round_timeout(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
+        let Some(part) = self.site.parts.get(&txn) else { return };
         match part.lead.clone() {
             None => {}
             Some(CoordinatorState::Votes(yes)) => {
@@ -178,31 +162,31 @@ impl Node {
                 }
             }
             Some(CoordinatorState::Acks { waiting }) => {
-                part.up = part.up - waiting;
-                trace!(cx, "drop-silent", waiting);
-                let facts = [fact(txn), number("missing", waiting.count())];
-                cx.note("three-phase-commit.ignores_failed", &facts);
-                records(cx, &self.site.log, txn, || why::ignores("three-phase-commit.why.no_ack", waiting));
-                self.log_view(cx, txn);
+                self.drop_silent(cx, txn, waiting, "three-phase-commit.why.no_ack");
                 self.on_all_acknowledged(cx, txn);
             }
             Some(CoordinatorState::States { waiting, .. }) => {
-                part.up = part.up - waiting;
-                trace!(cx, "drop-silent", waiting);
-                let facts = [fact(txn), number("missing", waiting.count())];
-                cx.note("three-phase-commit.ignores_failed", &facts);
-                records(cx, &self.site.log, txn, || why::ignores("three-phase-commit.why.no_state", waiting));
-                self.log_view(cx, txn);
+                self.drop_silent(cx, txn, waiting, "three-phase-commit.why.no_state");
                 self.apply_termination_rules(cx, txn);
             }
         }
     }
 
+    /// Removes the processes that have not responded from the UP set. `reason` is the key of the explanation.
+    fn drop_silent(&mut self, cx: &mut Cx<'_>, txn: TxnId, silent: NodeSet, reason: &'static str) {
+        let Some(part) = self.site.parts.get_mut(&txn) else { return };
+        part.up = part.up - silent;
+        trace!(cx, "drop-silent", silent);
+        cx.note("three-phase-commit.ignores_failed", &[fact(txn), number("missing", silent.count())]);
+        records(cx, &self.site.log, txn, || why::ignores(reason, silent));
+        self.log_view(cx, txn);
+    }
+
     /// Phase 3: forces the decision and sends it to all processes, including those suspected to have failed.
-    pub(super) fn decide(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId, outcome: TxnOutcome) {
+    pub(super) fn decide(&mut self, cx: &mut Cx<'_>, txn: TxnId, outcome: TxnOutcome) {
         let Some(part) = self.site.parts.get(&txn) else { return };
         let others = part.others(cx.me());
-        trace!(cx, "decide", Fact::Word(outcome.word()));
+        trace!(cx, "decide", outcome.fact());
         trace!(cx, "force-decision");
         self.finish(cx, txn, outcome);
         for id in others {
@@ -212,7 +196,7 @@ impl Node {
 
     /// Logs a decision and applies it locally: commits or rolls back, releases the locks and, at the manager, replies
     /// to the client.
-    pub(super) fn finish(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId, outcome: TxnOutcome) {
+    pub(super) fn finish(&mut self, cx: &mut Cx<'_>, txn: TxnId, outcome: TxnOutcome) {
         let Some(part) = self.site.parts.remove(&txn) else { return };
         self.drop_round(cx, txn);
         for timer in [Timer::Request, Timer::Lock, Timer::Round, Timer::Doubt, Timer::Ask] {
@@ -220,7 +204,7 @@ impl Node {
         }
         let me = cx.me();
         if me != MANAGER || !cx.has_mutant(Mutant::ForgetDecision) {
-            self.force(cx, Record::Decided { txn, outcome, reads: part.reads.clone() });
+            self.site.force(cx, Record::Decided { txn, outcome, reads: part.reads.clone() });
         }
         self.site.past.end(txn, outcome);
         self.site.report_decision(cx, txn, outcome, role(me));

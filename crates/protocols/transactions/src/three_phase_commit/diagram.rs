@@ -6,15 +6,13 @@
 //! A [`Focus`] is the transaction that the diagram shows, and a node's "part" is its state in that transaction. A
 //! [`Doubt`] says why a participant does not know the decision, and an "informant" is a reachable node that knows it.
 
-use super::ThreePhaseCommit;
 use super::message::{Message, MessageKind};
 use super::node::CoordinatorState;
-use super::notes;
 use super::record::Record;
 use super::view::stage_key;
+use super::{ThreePhaseCommit, notes};
 use crate::atomic_commit::diagram::{
-    CommitDiagram, Content, Doubt, Focus, Kind, Phase, State, bare_label, decision_label, seat, work_label,
-    worked_label,
+    CommitDiagram, Content, Doubt, Focus, Kind, Phase, State, bare_label, seat, work_label, worked_label,
 };
 use crate::atomic_commit::{TxnId, TxnOutcome, Vote};
 use consistory_kernel::{NodeSet, ProcessId, World};
@@ -170,7 +168,7 @@ pub(super) fn message_label(world: &World<ThreePhaseCommit>, message: &Message) 
         Message::Work { actions, .. } => work_label(actions),
         Message::Worked { reads, .. } => worked_label(reads.as_deref()),
         Message::Vote { vote, .. } => named_text(name, Text::key(vote.word())),
-        Message::Decision { outcome, .. } => decision_label(*outcome),
+        Message::Decision { outcome, .. } => Text::key(outcome.word()),
         Message::State { state, .. } => Text::key(state.word()),
         Message::Recovering { report, .. } => named_text(name, Text::key(stage_key(report.stage))),
         Message::VoteReq { .. }

@@ -14,17 +14,11 @@ use consistory_protocol_api::Message;
 pub(crate) enum Message {
     /// Asks a participant to execute its part of a transaction.
     #[message(filled('W', Circle), says = "transaction.says.work", bytes = 30 + 17 * actions.len())]
-    Work {
-        /// The transaction.
-        txn: TxnId,
-        /// The actions to execute.
-        actions: Vec<Action>,
-    },
+    Work { txn: TxnId, actions: Vec<Action> },
     /// The response to `Work`.
     #[message(hollow('W', Circle), name = "WorkDone", alias = "Worked", says = "transaction.says.worked")]
     #[message(bytes = 35 + 9 * reads.as_ref().map_or(0, Vec::len))]
     Worked {
-        /// The transaction.
         txn: TxnId,
         /// The participant's incarnation (boot count).
         life: u32,
@@ -33,69 +27,34 @@ pub(crate) enum Message {
     },
     /// The coordinator asks for a vote: VOTE-REQ.
     #[message(filled('V', Square), says = "transaction.says.vote_req", bytes = 30 + 6 * members.len())]
-    VoteReq {
-        /// The transaction.
-        txn: TxnId,
-        /// The transaction's participants.
-        members: Vec<Member>,
-    },
+    VoteReq { txn: TxnId, members: Vec<Member> },
     /// A participant votes: YES or NO.
     #[message(hollow('V', Square), says = "transaction.says.vote", bytes = 31)]
-    Vote {
-        /// The transaction.
-        txn: TxnId,
-        vote: Vote,
-    },
+    Vote { txn: TxnId, vote: Vote },
     /// All have voted yes: PRE-COMMIT.
     #[message(filled('P', Square))]
-    PreCommit {
-        /// The transaction.
-        txn: TxnId,
-    },
+    PreCommit { txn: TxnId },
     /// ACK: the response to PRE-COMMIT.
     #[message(hollow('P', Square))]
-    Ack {
-        /// The transaction.
-        txn: TxnId,
-    },
+    Ack { txn: TxnId },
     /// COMMIT or ABORT: the decision, from any process that knows it.
     #[message(filled('D', Diamond), says = "transaction.says.decision", bytes = 31)]
-    Decision {
-        /// The transaction.
-        txn: TxnId,
-        /// The decision.
-        outcome: TxnOutcome,
-    },
+    Decision { txn: TxnId, outcome: TxnOutcome },
     /// UR-ELECTED: the sender believes the receiver to be the first operational process.
     #[message(filled('E', Triangle), name = "UrElected", alias = "Elected")]
-    Elected {
-        /// The transaction.
-        txn: TxnId,
-    },
+    Elected { txn: TxnId },
     /// STATE-REQ: a new coordinator requests the receiver's state.
     #[message(filled('S', Triangle))]
-    StateReq {
-        /// The transaction.
-        txn: TxnId,
-    },
+    StateReq { txn: TxnId },
     /// The response to STATE-REQ, or a failed process's response to UR-ELECTED.
     #[message(hollow('S', Triangle), bytes = 31)]
-    State {
-        /// The transaction.
-        txn: TxnId,
-        /// The sender's state.
-        state: State,
-    },
+    State { txn: TxnId, state: State },
     /// A recovered process requests the decision.
     #[message(filled('?', Triangle))]
-    DecisionReq {
-        /// The transaction.
-        txn: TxnId,
-    },
+    DecisionReq { txn: TxnId },
     /// The response to a decision request from a process that is itself recovering.
     #[message(hollow('?', Triangle), bytes = 37)]
     Recovering {
-        /// The transaction.
         txn: TxnId,
         /// The state in the sender's log.
         report: Report,
@@ -140,7 +99,6 @@ impl From<TxnOutcome> for State {
 }
 
 impl Message {
-    /// Returns the transaction that the message refers to.
     pub(crate) fn txn(&self) -> TxnId {
         match self {
             Self::Work { txn, .. }

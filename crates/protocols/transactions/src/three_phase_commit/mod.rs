@@ -9,14 +9,13 @@
 //! - [`node`] holds the state and dispatches events to `coordinator` and `participant`.
 //! - `termination` elects a new coordinator and applies the termination rules; `recovery` handles restarts and
 //!   total failures.
-//! - `execution` connects the protocol to [`crate::atomic_commit`], which provides the execution phase,
+//! - `node` also connects the protocol to [`crate::atomic_commit`], which provides the execution phase,
 //!   locks, logs and cost counting.
 //! - [`properties`] checks a run, and [`mutants`] disables rules.
 //! - `view` and `diagram` render, `why` words decisions, and `spec` describes the protocol to the registry.
 
 mod coordinator;
 mod diagram;
-mod execution;
 pub(crate) mod message;
 pub(crate) mod mutants;
 pub(crate) mod node;
@@ -36,7 +35,7 @@ use crate::atomic_commit::TxnId;
 use crate::atomic_commit::op::Transaction;
 use crate::atomic_commit::placement::Placement;
 use crate::atomic_commit::spec::{STAGGER, TIMEOUT};
-use consistory_kernel::{ClientRules, Cx, Event, Latency, MS, Parameter, ProcessId, Protocol, Time};
+use consistory_kernel::{ClientRules, Event, Latency, MS, Parameter, ProcessId, Protocol, Time};
 use consistory_protocol_api::Parameters;
 use message::Message;
 use mutants::Mutant;
@@ -48,12 +47,13 @@ use record::Durable;
 pub(crate) use crate::atomic_commit::MANAGER;
 consistory_protocol_api::register!(ThreePhaseCommit);
 
-/// The protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct ThreePhaseCommit;
 
+type Cx<'a> = consistory_kernel::Cx<'a, ThreePhaseCommit>;
+
 /// The parameters, identical on every node. The timeouts must exceed the longest possible waits: see
-/// [`Config::tolerates_latency`].
+/// [`Config::tolerates_latency`]. The defaults suit up to eight nodes and a latency of at most 20 ms.
 #[derive(Clone, Debug, PartialEq, Eq, Parameters)]
 #[parameters(prefix = "three-phase-commit")]
 pub(crate) struct Config {
@@ -78,11 +78,6 @@ pub(crate) struct Config {
 }
 
 impl Config {
-    /// Returns timeouts for up to eight nodes and a latency of at most 20 ms.
-    pub(crate) fn textbook() -> Self {
-        Self::default()
-    }
-
     /// Returns whether a timeout implies a failure, given the number of nodes and the latency.
     ///
     /// A coordinator must wait longer than it takes to send a round and receive the responses. A participant must wait
@@ -105,7 +100,6 @@ pub(crate) fn placement(nodes: u16) -> Placement {
     if nodes < 2 { Placement::new(MANAGER, 1) } else { Placement::new(ProcessId(1), nodes - 1) }
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     /// The manager waits for its participants to execute their parts.
@@ -139,11 +133,11 @@ impl Protocol for ThreePhaseCommit {
     const DECIDED: Option<u8> = Some(crate::atomic_commit::checker::COMMITTED);
     const CLIENTS: ClientRules<Self> = ClientRules { has_one_server: true, ..ClientRules::DEFAULT };
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
+    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
 
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
+    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
         node.step(cx, event);
     }
 

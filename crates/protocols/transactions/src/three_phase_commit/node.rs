@@ -1,16 +1,15 @@
-//! A node's state as manager and as participant, and event dispatch.
+//! A node's state as manager and as participant, event dispatch, and the link to the shared execution phase.
 
 use super::message::{Message, State};
 use super::record::Record;
-use super::why;
-use super::{MANAGER, ThreePhaseCommit, Timer};
+use super::{Config, Cx, MANAGER, ThreePhaseCommit, Timer, placement, why};
 use crate::atomic_commit::checker::{MonitorEvent, Role};
+use crate::atomic_commit::members::execution_members;
 use crate::atomic_commit::outbox::Outbox;
-use crate::atomic_commit::site::{Site, UndecidedTxn};
+use crate::atomic_commit::site::{CommitProtocol, ExecutionConfig, Site, UndecidedTxn};
 use crate::atomic_commit::{Member, TxnId, TxnOutcome, work};
-use consistory_kernel::{Cx, Event, Map, NodeSet, ProcessId, trace};
+use consistory_kernel::{Event, Map, NodeSet, ProcessId, trace};
 
-/// A running node.
 #[derive(Clone, Debug, Hash)]
 pub(crate) struct Node {
     /// The protocol-independent state. The manager has an entry in `parts` for each transaction that it coordinates.
@@ -30,7 +29,6 @@ pub(crate) struct SiteTxn {
     pub members: Vec<Member>,
     /// The results of the transaction's reads. Set only at the manager.
     pub reads: Vec<Option<i64>>,
-    /// The process's progress.
     pub stage: Stage,
     /// The coordinator that this process follows.
     pub coordinator: ProcessId,
@@ -101,12 +99,17 @@ impl SiteTxn {
         }
     }
 
+    /// Creates the state of a transaction whose processes are all believed to be operational.
+    pub(super) fn new(members: &[Member], stage: Stage) -> Self {
+        let part = Self { members: members.to_vec(), stage, ..Self::working() };
+        Self { up: part.group(), ..part }
+    }
+
     /// Returns the transaction's processes, including the manager.
     pub(crate) fn group(&self) -> NodeSet {
         self.members.iter().fold(NodeSet::single(MANAGER), |set, member| set.with(member.id))
     }
 
-    /// Returns the transaction's processes except `me`.
     pub(super) fn others(&self, me: ProcessId) -> Vec<ProcessId> {
         self.group().without(me).to_vec()
     }
@@ -138,10 +141,7 @@ impl UndecidedTxn for SiteTxn {
     }
 
     fn is_in_doubt(&self) -> bool {
-        match self.stage {
-            Stage::Working => false,
-            Stage::Uncertain | Stage::Committable => true,
-        }
+        self.stage != Stage::Working
     }
 
     /// Only the manager replies to the client, in its role as coordinator.
@@ -156,8 +156,7 @@ impl Node {
         self.site.parts.values().any(predicate)
     }
 
-    /// Handles one event.
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, event: Event<ThreePhaseCommit>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<ThreePhaseCommit>) {
         self.site.happened.clear();
         self.has_taken_over = false;
         self.has_resolved = false;
@@ -168,7 +167,7 @@ impl Node {
         }
     }
 
-    fn on_message(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, message: Message) {
+    fn on_message(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: Message) {
         match message {
             Message::Work { txn, actions } => work::on_work(self, cx, from, txn, &actions),
             Message::Worked { txn, life, reads } => work::on_worked(self, cx, from, txn, life, reads),
@@ -185,7 +184,7 @@ impl Node {
         }
     }
 
-    fn on_timer(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, timer: Timer) {
+    fn on_timer(&mut self, cx: &mut Cx<'_>, timer: Timer) {
         match timer {
             Timer::Work(txn) => work::on_work_timeout(self, cx, txn),
             Timer::Request(txn) => work::on_request_timeout(self, cx, txn),
@@ -197,40 +196,33 @@ impl Node {
         }
     }
 
-    /// Forces a record to disk before this step sends anything.
-    pub(super) fn force(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, record: Record) {
-        let write = self.site.force(record);
-        cx.persist(write);
-    }
-
     /// Forces the current coordinator and UP set to the log, before the process acts on them.
-    pub(super) fn log_view(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
+    pub(super) fn log_view(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         if let Some(part) = self.site.parts.get(&txn) {
             let record = Record::View { txn, coordinator: part.coordinator, up: part.up };
-            self.force(cx, record);
+            self.site.force(cx, record);
         }
     }
 
     /// Sends and counts a message of the commit protocol.
-    pub(super) fn send(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, to: ProcessId, message: Message) {
+    pub(super) fn send(&mut self, cx: &mut Cx<'_>, to: ProcessId, message: Message) {
         self.site.happened.push(MonitorEvent::Message { txn: message.txn() });
         cx.send(to, message);
     }
 
     /// Sends one message of a round, through the outbox if rounds are staggered.
-    pub(super) fn send_staggered(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, to: ProcessId, message: Message) {
+    pub(super) fn send_staggered(&mut self, cx: &mut Cx<'_>, to: ProcessId, message: Message) {
         let txn = message.txn();
         let stagger = cx.config().stagger;
         let is_idle = self.outboxes.get(&txn).is_none_or(Outbox::is_empty);
         if stagger == 0 && is_idle {
             self.send(cx, to, message);
         } else if self.outboxes.entry(txn).or_default().push(to, message) {
-            cx.set_timer(Timer::Next(txn), stagger..=stagger);
+            cx.set_timer_after(Timer::Next(txn), stagger);
         }
     }
 
-    /// Sends the next message in the outbox.
-    fn send_next(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
+    fn send_next(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         trace!(cx, "stagger");
         trace!(cx, "send-next");
         let Some(outbox) = self.outboxes.get_mut(&txn) else { return };
@@ -238,8 +230,7 @@ impl Node {
         if outbox.is_empty() {
             self.outboxes.remove(&txn);
         } else {
-            let stagger = cx.config().stagger;
-            cx.set_timer(Timer::Next(txn), stagger..=stagger);
+            cx.set_timer_after(Timer::Next(txn), cx.config().stagger);
         }
         if let Some((to, message)) = next {
             self.send(cx, to, message);
@@ -247,7 +238,7 @@ impl Node {
     }
 
     /// Discards a transaction's unsent messages, which are out of date.
-    pub(super) fn drop_round(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
+    pub(super) fn drop_round(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         if self.outboxes.remove(&txn).is_some() {
             cx.cancel_timer(Timer::Next(txn));
         }
@@ -268,4 +259,35 @@ impl Node {
 /// Returns the role in which a node decides.
 pub(super) fn role(me: ProcessId) -> Role {
     if me == MANAGER { Role::Coordinator } else { Role::Participant }
+}
+
+impl CommitProtocol for ThreePhaseCommit {
+    type Record = Record;
+    /// A participant's state for an undecided transaction.
+    type Part = SiteTxn;
+    /// What a participant remembers of a transaction that has ended.
+    type Ended = TxnOutcome;
+
+    // Defines the items of this trait that are the same for all commit protocols.
+    execution_members!();
+
+    fn terms(config: &Config, nodes: u16) -> ExecutionConfig {
+        ExecutionConfig {
+            placement: placement(nodes),
+            // The manager executes every transaction, not the participant that holds the transaction's first key.
+            is_executed_by_holder: false,
+            work_timeout: config.work_timeout,
+            lock_timeout: config.lock_timeout,
+        }
+    }
+
+    fn begin_commit(node: &mut Node, cx: &mut Cx<'_>, txn: TxnId, members: Vec<Member>, reads: Vec<Option<i64>>) {
+        // The manager is itself a participant only in a single-node cluster, which needs no vote.
+        let is_participant = node.site.parts.contains_key(&txn);
+        if is_participant {
+            node.commit_alone(cx, txn, reads);
+        } else {
+            node.coordinate(cx, txn, &members, reads);
+        }
+    }
 }

@@ -5,35 +5,25 @@ use crate::atomic_commit::{Member, TxnId, TxnOutcome, log};
 use consistory_kernel::{NodeSet, ProcessId};
 use consistory_protocol_api::blocks::kv::Key;
 
-/// A record of the log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Record {
     /// The manager starts to collect votes.
-    Start {
-        /// The transaction.
-        txn: TxnId,
-        /// Its participants.
-        members: Vec<Member>,
-    },
+    Start { txn: TxnId, members: Vec<Member> },
     /// A participant votes yes.
     Yes {
-        /// The transaction.
         txn: TxnId,
-        /// Its participants.
         members: Vec<Member>,
         /// The keys that the transaction wrote at this node, with their new values.
         changes: Vec<(Key, i64)>,
     },
     /// All have voted yes, and this process knows it.
     PreCommit {
-        /// The transaction.
         txn: TxnId,
         /// The results of the transaction's reads. Set only at the manager.
         reads: Vec<Option<i64>>,
     },
     /// This process's coordinator and UP set. Logged only when they change.
     View {
-        /// The transaction.
         txn: TxnId,
         coordinator: ProcessId,
         /// The processes believed to be operational.
@@ -41,9 +31,7 @@ pub(crate) enum Record {
     },
     /// The decision.
     Decided {
-        /// The transaction.
         txn: TxnId,
-        /// The decision.
         outcome: TxnOutcome,
         /// The results of the transaction's reads. Set only at the manager.
         reads: Vec<Option<i64>>,
@@ -75,6 +63,3 @@ impl LogRecord for Record {
 
 /// The state that survives a crash.
 pub(crate) type Durable = log::Durable<Record>;
-
-/// A forced write.
-pub(crate) type Write = log::Write<Record>;

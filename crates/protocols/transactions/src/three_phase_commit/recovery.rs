@@ -9,18 +9,15 @@
 
 use super::message::Message;
 use super::node::{Node, Report, SiteTxn, Stage};
-use super::notes;
-use super::record::{Durable, Record, Write};
-use super::why;
-use super::{MANAGER, ThreePhaseCommit, Timer};
+use super::record::{Durable, Record};
+use super::{Cx, MANAGER, Timer, notes, why};
 use crate::atomic_commit::checker::MonitorEvent;
-use crate::atomic_commit::log::LogWrite;
 use crate::atomic_commit::op::Reply;
 use crate::atomic_commit::site::{LogRecord, Site};
 use crate::atomic_commit::why::{decides, records};
 use crate::atomic_commit::work::abort_work;
 use crate::atomic_commit::{TxnId, TxnOutcome, fact, number};
-use consistory_kernel::{Cx, Fact, Map, MarkKind, NodeSet, ProcessId, trace};
+use consistory_kernel::{Map, MarkKind, NodeSet, ProcessId, trace};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::decisions::Decision;
 use consistory_scene::text;
@@ -30,10 +27,9 @@ type Changes = Map<TxnId, Vec<(Key, i64)>>;
 
 impl Node {
     /// Boots from stable storage.
-    pub(super) fn start(cx: &mut Cx<'_, ThreePhaseCommit>, durable: &Durable) -> Self {
-        cx.persist(Write::Log(LogWrite::Boot));
+    pub(super) fn start(cx: &mut Cx<'_>, durable: &Durable) -> Self {
         let mut node =
-            Self { site: Site::boot(durable), outboxes: Map::new(), has_taken_over: false, has_resolved: false };
+            Self { site: Site::boot(cx, durable), outboxes: Map::new(), has_taken_over: false, has_resolved: false };
         if cx.me() == MANAGER {
             let key = if node.site.life == 1 { "transaction.boots" } else { "transaction.recovers" };
             cx.mark(MarkKind::Leader, key, &[]);
@@ -52,14 +48,10 @@ impl Node {
             match record {
                 Record::Start { members, .. } => {
                     self.site.sessions.begin(txn);
-                    let mut part = SiteTxn { members: members.clone(), ..SiteTxn::working() };
-                    part.up = part.group();
-                    self.restore_txn(txn, part);
+                    self.restore_txn(txn, SiteTxn::new(members, Stage::Working));
                 }
                 Record::Yes { members, changes: made, .. } => {
-                    let mut part = SiteTxn { members: members.clone(), stage: Stage::Uncertain, ..SiteTxn::working() };
-                    part.up = part.group();
-                    self.restore_txn(txn, part);
+                    self.restore_txn(txn, SiteTxn::new(members, Stage::Uncertain));
                     changes.insert(txn, made.clone());
                 }
                 Record::PreCommit { reads, .. } => {
@@ -95,7 +87,7 @@ impl Node {
 
     /// Reacquires the locks of in-doubt transactions and requests their decisions. The manager aborts a transaction
     /// that it had not pre-committed, because no process can have committed it.
-    fn restore_in_doubt(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, changes: &Changes) {
+    fn restore_in_doubt(&mut self, cx: &mut Cx<'_>, changes: &Changes) {
         let found: Vec<(TxnId, Stage)> = self.site.parts.iter().map(|(txn, part)| (*txn, part.stage)).collect();
         for (txn, stage) in found {
             if let Some(changed) = changes.get(&txn) {
@@ -120,7 +112,7 @@ impl Node {
     /// the request.
     pub(super) fn request_decision(
         &mut self,
-        cx: &mut Cx<'_, ThreePhaseCommit>,
+        cx: &mut Cx<'_>,
         txn: TxnId,
         reason: fn(ProcessId, &SiteTxn) -> Decision,
     ) {
@@ -133,14 +125,13 @@ impl Node {
         for id in others {
             self.send(cx, id, Message::DecisionReq { txn });
         }
-        let timeout = cx.config().decision_timeout;
-        cx.set_timer(Timer::Ask(txn), timeout..=timeout);
+        cx.set_timer_after(Timer::Ask(txn), cx.config().decision_timeout);
         self.maybe_terminate(cx, txn);
     }
 
     /// Handles a recovered process's decision request. A process that is still running the protocol sends the decision
     /// later.
-    pub(super) fn on_decision_req(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
+    pub(super) fn on_decision_req(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId) {
         trace!(cx, "decision-req", from);
         let Some(part) = self.site.parts.get(&txn) else {
             let outcome = self.outcome_or_abort(txn);
@@ -158,13 +149,7 @@ impl Node {
     }
 
     /// Records the report of another recovering process.
-    pub(super) fn on_recovering(
-        &mut self,
-        cx: &mut Cx<'_, ThreePhaseCommit>,
-        from: ProcessId,
-        txn: TxnId,
-        report: Report,
-    ) {
+    pub(super) fn on_recovering(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId, report: Report) {
         trace!(cx, "on-report");
         let Some(part) = self.site.parts.get_mut(&txn).filter(|part| part.has_failed) else { return };
         part.reports.insert(from, report);
@@ -172,7 +157,7 @@ impl Node {
     }
 
     /// Decides after a total failure, if the last process to fail has recovered.
-    fn maybe_terminate(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
+    fn maybe_terminate(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         let Some(part) = self.site.parts.get(&txn) else { return };
         trace!(cx, "last-to-fail", part.reports.keys().copied().collect::<NodeSet>().with(cx.me()));
         let Some(outcome) = total_failure_outcome(cx.me(), part) else { return };
@@ -182,7 +167,7 @@ impl Node {
             TxnOutcome::Abort => notes::TOTAL_FAILURE_ABORT,
         };
         cx.mark(MarkKind::Milestone, key, &[fact(txn), recovered]);
-        trace!(cx, "resolve", Fact::Word(outcome.word()));
+        trace!(cx, "resolve", outcome.fact());
         records(cx, &self.site.log, txn, || why::after_total_failure(cx.me(), part, outcome));
         self.has_resolved = true;
         self.decide(cx, txn, outcome);

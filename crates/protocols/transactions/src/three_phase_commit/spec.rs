@@ -26,7 +26,7 @@ impl Spec for ThreePhaseCommit {
     const TOLERATED_FAULTS: FaultSet = FailureModel::Crashes.tolerated();
 
     fn defaults() -> Setup<Self> {
-        default_setup(4, Config::textbook())
+        default_setup(4, Config::default())
     }
 
     fn setting_notes(node_count: u16, _: &Config, notes: &mut SettingNotes) {

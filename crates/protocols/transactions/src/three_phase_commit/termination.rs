@@ -6,15 +6,13 @@
 use super::message::{Message, State};
 use super::mutants::Mutant;
 use super::node::{CoordinatorState, Node, Stage};
-use super::notes;
-use super::why;
-use super::{MANAGER, ThreePhaseCommit, Timer};
+use super::{Cx, MANAGER, Timer, notes, why};
 use crate::atomic_commit::checker::MonitorEvent;
 use crate::atomic_commit::site::UndecidedTxn;
 use crate::atomic_commit::why::{records, times_out};
 use crate::atomic_commit::work::abort_work;
 use crate::atomic_commit::{TxnId, TxnOutcome, fact, number};
-use consistory_kernel::{Cx, Fact, Map, MarkKind, NodeSet, ProcessId, trace};
+use consistory_kernel::{Fact, Map, MarkKind, NodeSet, ProcessId, trace};
 use consistory_protocol_api::decisions::Decision;
 use consistory_scene::{Arg, text};
 
@@ -23,7 +21,7 @@ impl Node {
     /// its UP set. `reason` explains that, given the old and the new coordinator.
     pub(super) fn on_decision_timeout(
         &mut self,
-        cx: &mut Cx<'_, ThreePhaseCommit>,
+        cx: &mut Cx<'_>,
         txn: TxnId,
         reason: fn(ProcessId, ProcessId) -> Decision,
     ) {
@@ -62,7 +60,7 @@ impl Node {
     }
 
     /// Handles UR-ELECTED: the sender has found that all processes before this one have failed.
-    pub(super) fn on_elected(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
+    pub(super) fn on_elected(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId) {
         trace!(cx, "on-elected");
         let Some(part) = self.site.parts.get(&txn) else {
             trace!(cx, "tell-elector");
@@ -83,7 +81,7 @@ impl Node {
     }
 
     /// Aborts unilaterally, as a participant that has not voted or as the manager while it collects votes.
-    fn abort_unvoted(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
+    fn abort_unvoted(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         records(cx, &self.site.log, txn, || Decision::step(text!("transaction.why.unvoted")));
         if cx.me() == MANAGER {
             self.decide(cx, txn, TxnOutcome::Abort);
@@ -93,7 +91,7 @@ impl Node {
     }
 
     /// Becomes the new coordinator, as the first operational process, and requests the others' states.
-    fn take_over(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
+    fn take_over(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         let me = cx.me();
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         // All earlier processes have failed.
@@ -120,7 +118,7 @@ impl Node {
     }
 
     /// Handles STATE-REQ. A process that already follows a later coordinator ignores it, because the sender has failed.
-    pub(super) fn on_state_req(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
+    pub(super) fn on_state_req(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId) {
         trace!(cx, "on-state-req", from);
         let Some(part) = self.site.parts.get_mut(&txn) else {
             let state = State::from(self.outcome_or_abort(txn));
@@ -160,7 +158,7 @@ impl Node {
     }
 
     /// Handles a state report. Outside a round of STATE-REQs, `Failed` is the response to UR-ELECTED.
-    pub(super) fn on_state(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId, state: State) {
+    pub(super) fn on_state(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId, state: State) {
         trace!(cx, "on-state", from);
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         let has_failed = state == State::Failed;
@@ -189,50 +187,43 @@ impl Node {
     }
 
     /// Applies the termination rules TR1 to TR4 to the states of the operational processes.
-    pub(super) fn apply_termination_rules(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
-        let Some(CoordinatorState::States { told: states, .. }) =
-            self.site.parts.get(&txn).and_then(|part| part.lead.clone())
-        else {
-            return;
-        };
+    pub(super) fn apply_termination_rules(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
+        let lead = self.site.parts.get(&txn).and_then(|part| part.lead.clone());
+        let Some(CoordinatorState::States { told: states, .. }) = lead else { return };
         let in_state = |state: State| states.iter().filter(move |(_, known)| **known == state).map(|(id, _)| *id);
         let count = |state: State| in_state(state).count();
-        let explain = |cx: &Cx<'_, ThreePhaseCommit>, key, state| {
-            records(cx, &self.site.log, txn, || why::step(key, in_state(state).collect()));
-        };
         let facts =
             [fact(txn), number("uncertain", count(State::Uncertain)), number("committable", count(State::Committable))];
+        let explain = |cx: &mut Cx<'_>, note, key, state| {
+            cx.mark(MarkKind::Milestone, note, &facts);
+            records(cx, &self.site.log, txn, || why::step(key, in_state(state).collect()));
+        };
         trace!(cx, "rules", txn.fact());
         trace!(cx, "any-aborted", count(State::Aborted));
         if count(State::Aborted) > 0 {
             trace!(cx, "tr1");
-            cx.mark(MarkKind::Milestone, notes::RULE_ABORTED, &facts);
-            explain(cx, "three-phase-commit.why.tr1", State::Aborted);
+            explain(cx, notes::RULE_ABORTED, "three-phase-commit.why.tr1", State::Aborted);
             self.decide(cx, txn, TxnOutcome::Abort);
             return;
         }
         trace!(cx, "any-committed", count(State::Committed));
         if count(State::Committed) > 0 {
             trace!(cx, "tr2");
-            cx.mark(MarkKind::Milestone, notes::RULE_COMMITTED, &facts);
-            explain(cx, "three-phase-commit.why.tr2", State::Committed);
+            explain(cx, notes::RULE_COMMITTED, "three-phase-commit.why.tr2", State::Committed);
             self.decide(cx, txn, TxnOutcome::Commit);
             return;
         }
         trace!(cx, "all-uncertain", count(State::Committable));
         if count(State::Committable) == 0 {
             trace!(cx, "tr3");
-            cx.mark(MarkKind::Milestone, notes::RULE_UNCERTAIN, &facts);
-            explain(cx, "three-phase-commit.why.tr3", State::Uncertain);
+            explain(cx, notes::RULE_UNCERTAIN, "three-phase-commit.why.tr3", State::Uncertain);
             self.decide(cx, txn, TxnOutcome::Abort);
         } else if cx.has_mutant(Mutant::AbortWhenCommittable) {
-            cx.mark(MarkKind::Milestone, notes::RULE_OFF, &facts);
-            explain(cx, "three-phase-commit.why.tr4_off", State::Committable);
+            explain(cx, notes::RULE_OFF, "three-phase-commit.why.tr4_off", State::Committable);
             self.decide(cx, txn, TxnOutcome::Abort);
         } else {
             trace!(cx, "tr4");
-            cx.mark(MarkKind::Milestone, notes::RULE_COMMITTABLE, &facts);
-            explain(cx, "three-phase-commit.why.tr4", State::Committable);
+            explain(cx, notes::RULE_COMMITTABLE, "three-phase-commit.why.tr4", State::Committable);
             let me = cx.me();
             let uncertain = in_state(State::Uncertain).filter(|id| *id != me).collect::<NodeSet>();
             self.pre_commit(cx, txn, uncertain);

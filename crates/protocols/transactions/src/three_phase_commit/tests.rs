@@ -15,12 +15,12 @@ const RM2: ProcessId = ProcessId(2);
 
 /// Creates a run with the given number of participants and a latency of 10 ms.
 fn new_run(participants: u16) -> Run<ThreePhaseCommit> {
-    Run::with_nodes(participants + 1, Config::textbook())
+    Run::with_nodes(participants + 1, Config::default())
 }
 
 #[test]
 fn a_transaction_reported_as_aborted_is_never_executed() {
-    Run::<ThreePhaseCommit>::with_nodes(3, Config::textbook()).assert_abort_is_final("three-phase commit");
+    Run::<ThreePhaseCommit>::with_nodes(3, Config::default()).assert_abort_is_final("three-phase commit");
 }
 
 #[test]
@@ -173,7 +173,7 @@ fn timeouts_must_exceed_the_latency_bound() {
     let mut setup = ThreePhaseCommit::defaults();
     setup.network.latency = Latency::Constant(10 * MS);
     assert!(ThreePhaseCommit::promises(&setup));
-    let config = Config::textbook();
+    let config = Config::default();
     assert!(config.tolerates_latency(8, &Latency::Uniform(10 * MS, 20 * MS)));
     assert!(!config.tolerates_latency(8, &Latency::Uniform(10 * MS, 60 * MS)));
     assert!(!config.tolerates_latency(4, &Latency::Exponential(MS)));
@@ -212,5 +212,5 @@ fn the_vote_no_directive_aborts_one_transaction() {
 #[test]
 fn a_duplicate_request_is_executed_once() {
     // The default lock timeout would abort a second execution while it waits for the first.
-    assert_executed_once::<ThreePhaseCommit>(Config { lock_timeout: 1_000 * MS, ..Config::textbook() });
+    assert_executed_once::<ThreePhaseCommit>(Config { lock_timeout: 1_000 * MS, ..Config::default() });
 }

@@ -2,7 +2,7 @@
 
 use super::message::{Message, State};
 use super::node::{CoordinatorState, Node, SiteTxn, Stage};
-use super::record::{Durable, Record};
+use super::record::Record;
 use super::{MANAGER, ThreePhaseCommit, Timer, diagram};
 use crate::atomic_commit::costs::{Costs, Formula, Term};
 use crate::atomic_commit::diagram::{CommitDiagram, Phase, evidence};
@@ -10,13 +10,12 @@ use crate::atomic_commit::members::render_members;
 use crate::atomic_commit::site::LogRecord;
 use crate::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
 use crate::atomic_commit::{TxnOutcome, Vote, view};
-use consistory_kernel::{ProcessId, Violation, World};
+use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::cards::{field, process_text, sign, text_field, word_field};
 use consistory_protocol_api::blocks::why::comma_list;
 use consistory_protocol_api::capabilities::Narration;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{Glyph, Render, forward, names_of};
-use consistory_scene::diagram::Alert;
 use consistory_scene::{Arg, Card, Emphasis, Field, QuorumProgress, Sign, Text, Tone, text};
 
 impl Render for ThreePhaseCommit {
@@ -27,11 +26,7 @@ impl Render for ThreePhaseCommit {
         view::card(world, id, node, role(id, node), dots(id, node))
     }
 
-    forward!(message_label => diagram::message_label);
-
-    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
-        evidence::violation(world, violation)
-    }
+    forward!(message_label => diagram::message_label, violation => evidence::violation);
 
     fn glyph(message: &Message) -> Glyph {
         let look = message.look();
@@ -59,9 +54,7 @@ impl Render for ThreePhaseCommit {
         match message {
             Message::Work { actions, .. } => fields.push(view::work_field(actions)),
             Message::Worked { life, reads, .. } => fields.extend(view::worked_fields(*life, reads.as_deref())),
-            Message::VoteReq { members, .. } => {
-                fields.push(field("transaction.field.participants", members.len()));
-            }
+            Message::VoteReq { members, .. } => fields.push(view::members_field(members)),
             Message::Vote { vote, .. } => fields.push(word_field("transaction.field.vote", vote.word())),
             Message::Decision { outcome, .. } => fields.push(view::decision_field(*outcome)),
             Message::State { state, .. } => fields.push(word_field("three-phase-commit.field.state", state.word())),
@@ -87,26 +80,18 @@ impl Render for ThreePhaseCommit {
 }
 
 impl CommitView for ThreePhaseCommit {
-    fn disk(disk: &Durable) -> &Durable {
-        disk
-    }
-
     fn look(record: &Record) -> RecordStyle {
         let (label, tone, title) = match record {
             Record::Start { .. } => ("S", Tone::Neutral, "three-phase-commit.record.start"),
             Record::Yes { .. } => ("Y", Tone::Warning, "three-phase-commit.record.yes"),
             Record::PreCommit { .. } => ("P", Tone::Neutral, "three-phase-commit.record.pre_commit"),
             Record::View { .. } => ("V", Tone::Muted, "three-phase-commit.record.view"),
-            Record::Decided { outcome, .. } => {
-                let (label, title) = match outcome {
-                    TxnOutcome::Commit => ("C", "three-phase-commit.record.commit"),
-                    TxnOutcome::Abort => ("A", "three-phase-commit.record.abort"),
-                };
-                (label, outcome_tone(*outcome), title)
+            Record::Decided { outcome: TxnOutcome::Commit, .. } => {
+                ("C", Tone::Good, "three-phase-commit.record.commit")
             }
+            Record::Decided { outcome: TxnOutcome::Abort, .. } => ("A", Tone::Bad, "three-phase-commit.record.abort"),
         };
-        let title = text!(title, txn = record.txn().arg());
-        RecordStyle { label, tone, title }
+        RecordStyle { label, tone, title: text!(title, txn = record.txn().arg()) }
     }
 
     fn timer_key(timer: Timer) -> &'static str {
@@ -189,7 +174,6 @@ fn state_sign(state: State) -> Sign {
     }
 }
 
-/// Returns the translation key of a stage.
 pub(super) fn stage_key(stage: Stage) -> &'static str {
     match stage {
         Stage::Working => "three-phase-commit.stage.working",
@@ -201,7 +185,6 @@ pub(super) fn stage_key(stage: Stage) -> &'static str {
 /// Describes a process's stage, coordinator and UP set.
 fn part_text(world: &World<ThreePhaseCommit>, part: &SiteTxn) -> Text {
     let key = if part.has_failed { "three-phase-commit.part.failed" } else { "three-phase-commit.part" };
-    let up: Vec<String> = part.up.nodes().map(|id| names_of(world).name(id)).collect();
-    let text = text!(key, stage = Arg::Word(stage_key(part.stage)));
-    text.with("coordinator", Arg::Process(part.coordinator)).with("up", comma_list(up.into_iter()))
+    let up = part.up.nodes().map(|id| names_of(world).name(id));
+    text!(key, stage = Arg::Word(stage_key(part.stage)), coordinator = part.coordinator, up = comma_list(up))
 }

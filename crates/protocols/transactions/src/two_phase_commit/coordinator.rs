@@ -3,17 +3,15 @@
 use super::message::Message;
 use super::mutants::Mutant;
 use super::node::{CoordinatorTxn, Node};
-use super::notes;
 use super::record::Record;
-use super::why;
-use super::{Begin, Presume, Timer, TwoPhaseCommit};
+use super::{Begin, Cx, Presume, Timer, TwoPhaseCommit, notes, why};
 use crate::atomic_commit::checker::{MonitorEvent, Role};
 use crate::atomic_commit::notes::ASKS;
 use crate::atomic_commit::op::Reply;
 use crate::atomic_commit::site::{CommitProtocol, LogRecord};
 use crate::atomic_commit::why::{applies, awaits, decides, records, times_out};
 use crate::atomic_commit::{Member, TxnId, TxnOutcome, Vote, fact, number};
-use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId, trace};
+use consistory_kernel::{Fact, MarkKind, NodeSet, ProcessId, trace};
 use consistory_protocol_api::decisions::{Decision, Weight, listed};
 use consistory_scene::text;
 
@@ -21,7 +19,7 @@ impl Node {
     /// Phase 1: sends a vote request to every participant that has not voted. `first` is the initiator's vote, if any.
     pub(super) fn coordinate(
         &mut self,
-        cx: &mut Cx<'_, TwoPhaseCommit>,
+        cx: &mut Cx<'_>,
         txn: TxnId,
         members: Vec<Member>,
         reads: Vec<Option<i64>>,
@@ -35,8 +33,7 @@ impl Node {
         let votes = first.into_iter().collect();
         let coordination = CoordinatorTxn { members: members.clone(), reads, votes, decided: None };
         self.coordinated.insert(txn, coordination);
-        let timeout = cx.config().vote_timeout;
-        cx.set_timer(Timer::Votes(txn), timeout..=timeout);
+        cx.set_timer_after(Timer::Votes(txn), cx.config().vote_timeout);
         let me = cx.me();
         let recipients = members.iter().map(|member| member.id).filter(|id| *id != me);
         for id in recipients.filter(|id| first.is_none_or(|(voted, _)| voted != *id)) {
@@ -53,7 +50,7 @@ impl Node {
 
     /// Logs the start of the commit. Presumed commit forces the list of participants, or a restarted coordinator would
     /// presume an undecided transaction committed. Presumed abort logs nothing.
-    fn log_start(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, members: &[Member]) {
+    fn log_start(&mut self, cx: &mut Cx<'_>, txn: TxnId, members: &[Member]) {
         let record = Record::Start { txn, members: members.to_vec() };
         match cx.config().presume {
             Presume::Nothing => self.site.log.write(record),
@@ -68,7 +65,7 @@ impl Node {
     /// ignored.
     pub(super) fn on_begin_commit(
         &mut self,
-        cx: &mut Cx<'_, TwoPhaseCommit>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         txn: TxnId,
         members: Vec<Member>,
@@ -77,7 +74,7 @@ impl Node {
     ) {
         trace!(cx, "begin-commit");
         if life != self.site.life && !cx.has_mutant(Mutant::AcceptOldBegin) {
-            let facts = [fact(txn), ("from", Fact::Process(from)), ("life", Fact::Number(i64::from(self.site.life)))];
+            let facts = [fact(txn), ("from", Fact::Process(from)), number("life", self.site.life)];
             cx.note("two-phase-commit.earlier_life", &facts);
             decides(cx, txn, || Decision::step(text!("two-phase-commit.why.old_request")));
             cx.send(from, Message::Hello { life: self.site.life });
@@ -89,8 +86,7 @@ impl Node {
         }
     }
 
-    /// Handles a participant's vote.
-    pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId, vote: Vote) {
+    pub(super) fn on_vote(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId, vote: Vote) {
         trace!(cx, "on-vote");
         let Some(coordination) = self.coordinated.get_mut(&txn) else { return };
         let is_member = coordination.members.iter().any(|member| member.id == from);
@@ -99,14 +95,14 @@ impl Node {
             return;
         }
         coordination.votes.insert(from, vote);
-        let facts = [("participant", Fact::Process(from)), ("vote", Fact::Word(vote.word()))];
         let missing = number("missing", coordination.members.len() - coordination.votes.len());
-        cx.note(notes::VOTED, &[fact(txn), facts[0], facts[1], missing]);
+        let facts = [fact(txn), ("participant", Fact::Process(from)), ("vote", Fact::Word(vote.word())), missing];
+        cx.note(notes::VOTED, &facts);
         self.maybe_decide(cx, txn);
     }
 
     /// Decides once a participant has voted no, or all have voted.
-    fn maybe_decide(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
+    fn maybe_decide(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         let Some(coordination) = self.coordinated.get(&txn) else { return };
         let against = coordination.votes.values().any(|vote| *vote == Vote::No);
         let all = coordination.votes.len() == coordination.members.len();
@@ -114,12 +110,8 @@ impl Node {
         if against {
             trace!(cx, "decide-abort");
             cx.mark(MarkKind::Milestone, notes::DECIDES_NO, &[fact(txn)]);
-            records(cx, &self.site.log, txn, || {
-                Decision::cause(text!(
-                    "transaction.why.vetoed",
-                    from = listed(coordination.voters(Some(Vote::No)).into_iter().take(1))
-                ))
-            });
+            let first = || listed(coordination.voters(Some(Vote::No)).into_iter().take(1));
+            records(cx, &self.site.log, txn, || Decision::cause(text!("transaction.why.vetoed", from = first())));
             self.decide(cx, txn, TxnOutcome::Abort);
             return;
         }
@@ -136,7 +128,7 @@ impl Node {
     }
 
     /// Aborts because a vote did not arrive in time (§7.4).
-    pub(super) fn on_vote_timeout(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
+    pub(super) fn on_vote_timeout(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         trace!(cx, "vote-timeout");
         let Some(coordination) = self.coordinated.get(&txn).filter(|state| state.decided.is_none()) else { return };
         let missing = number("missing", coordination.members.len() - coordination.votes.len());
@@ -153,16 +145,13 @@ impl Node {
     }
 
     /// Phase 2: logs the decision, sends it, and replies to the client if this is the home node.
-    pub(super) fn decide(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, outcome: TxnOutcome) {
+    pub(super) fn decide(&mut self, cx: &mut Cx<'_>, txn: TxnId, outcome: TxnOutcome) {
         cx.cancel_timer(Timer::Votes(txn));
         let Some(coordination) = self.coordinated.get_mut(&txn) else { return };
         let me = cx.me();
         let reads = coordination.reads.clone();
         // A participant that voted no has aborted, and one that voted read-only does not need the decision.
-        let needs_decision = |id: &ProcessId| match coordination.votes.get(id) {
-            Some(Vote::Yes) | None => true,
-            Some(Vote::No | Vote::ReadOnly) => false,
-        };
+        let needs_decision = |id: &ProcessId| matches!(coordination.votes.get(id), Some(Vote::Yes) | None);
         let mut targets: Vec<ProcessId> =
             coordination.members.iter().map(|member| member.id).filter(needs_decision).collect();
         let is_own = targets.contains(&me);
@@ -171,7 +160,7 @@ impl Node {
         let waiting = if cx.config().is_acknowledged(outcome) { targets.clone() } else { Vec::new() };
         coordination.decided = Some((outcome, waiting));
         let record = Record::Decided { txn, outcome, targets: targets.clone(), reads: reads.clone() };
-        trace!(cx, "decide", Fact::Word(outcome.word()));
+        trace!(cx, "decide", outcome.fact());
         self.log_decision(cx, record, has_changes);
         self.site.report_decision(cx, txn, outcome, Role::Coordinator);
         trace!(cx, "send-decision", targets.iter().copied().collect::<NodeSet>());
@@ -191,11 +180,8 @@ impl Node {
 
     /// Logs the decision. It is forced before it is sent, unless it is an abort under presumed abort or no participant
     /// has anything to commit or undo.
-    fn log_decision(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, record: Record, has_changes: bool) {
-        let is_presumed = match cx.config().presume {
-            Presume::Abort => record.outcome() == Some(TxnOutcome::Abort),
-            Presume::Nothing | Presume::Commit => false,
-        };
+    fn log_decision(&mut self, cx: &mut Cx<'_>, record: Record, has_changes: bool) {
+        let is_presumed = cx.config().presume == Presume::Abort && record.outcome() == Some(TxnOutcome::Abort);
         if is_presumed || !has_changes {
             trace!(cx, "log-decision");
             self.site.log.write(record);
@@ -208,24 +194,23 @@ impl Node {
     }
 
     /// Waits for the outstanding acknowledgements, or forgets the transaction if there are none.
-    pub(super) fn await_acknowledgements(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
+    pub(super) fn await_acknowledgements(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         let Some((_, waiting)) = self.coordinated.get(&txn).and_then(|state| state.decided.as_ref()) else { return };
         if waiting.is_empty() {
             self.forget(cx, txn);
             return;
         }
-        let timeout = cx.config().decision_timeout;
-        cx.set_timer(Timer::Resend(txn), timeout..=timeout);
+        cx.set_timer_after(Timer::Resend(txn), cx.config().decision_timeout);
     }
 
     /// Resends the decision to the participants that have not acknowledged it. `reason` is the key of the explanation.
-    pub(super) fn resend(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, reason: &'static str, weight: Weight) {
+    pub(super) fn resend(&mut self, cx: &mut Cx<'_>, txn: TxnId, reason: &'static str, weight: Weight) {
         let Some((outcome, waiting)) = self.coordinated.get(&txn).and_then(|state| state.decided.clone()) else {
             return;
         };
-        let word = ("outcome", Fact::Word(outcome.word()));
-        trace!(cx, "resend", Fact::Word(outcome.word()));
-        cx.note("two-phase-commit.resends", &[fact(txn), word, number("waiting", waiting.len())]);
+        trace!(cx, "resend", outcome.fact());
+        let facts = [fact(txn), ("outcome", outcome.fact()), number("waiting", waiting.len())];
+        cx.note("two-phase-commit.resends", &facts);
         decides(cx, txn, || why::resends(reason, weight, outcome, &waiting));
         for target in waiting {
             self.send(cx, target, Message::Decision { txn, outcome });
@@ -234,7 +219,7 @@ impl Node {
     }
 
     /// Handles a participant's acknowledgement that the decision is on its disk.
-    pub(super) fn on_ack(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId) {
+    pub(super) fn on_ack(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId) {
         trace!(cx, "on-ack", from);
         let Some((_, waiting)) = self.coordinated.get_mut(&txn).and_then(|state| state.decided.as_mut()) else {
             return;
@@ -251,7 +236,7 @@ impl Node {
     }
 
     /// Forgets a transaction: either no participant will request its decision, or the presumption gives the right one.
-    fn forget(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
+    fn forget(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         cx.cancel_timer(Timer::Resend(txn));
         if let Some((outcome, _)) = self.coordinated.remove(&txn).and_then(|state| state.decided) {
             self.begun.end(txn, outcome);
@@ -259,11 +244,11 @@ impl Node {
     }
 
     /// Handles an in-doubt participant's decision request at the coordinator.
-    pub(super) fn on_coordinator_decision_req(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId) {
+    pub(super) fn on_coordinator_decision_req(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId) {
         trace!(cx, "decision-req", from);
         match self.coordinated.get(&txn).map(|state| state.decided.clone()) {
             Some(Some((outcome, _))) => {
-                trace!(cx, "repeat-decision", Fact::Word(outcome.word()));
+                trace!(cx, "repeat-decision", outcome.fact());
                 self.send(cx, from, Message::Decision { txn, outcome });
             }
             // The participant gets the decision once it is made.
@@ -272,9 +257,9 @@ impl Node {
             None => {
                 let outcome = cx.config().presumed();
                 trace!(cx, "is-unknown");
-                trace!(cx, "presume", Fact::Word(outcome.word()));
-                let word = ("outcome", Fact::Word(outcome.word()));
-                cx.note("two-phase-commit.presumes", &[fact(txn), ("asker", Fact::Process(from)), word]);
+                trace!(cx, "presume", outcome.fact());
+                let facts = [fact(txn), ("asker", Fact::Process(from)), ("outcome", outcome.fact())];
+                cx.note("two-phase-commit.presumes", &facts);
                 decides(cx, txn, || why::presumes(outcome));
                 self.site.happened.push(MonitorEvent::Presumed { txn, outcome, asker: from });
                 // A `BeginCommit` that arrives after this response must be ignored.

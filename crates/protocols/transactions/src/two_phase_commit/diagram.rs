@@ -5,12 +5,10 @@
 //! run's journal.
 
 use super::message::{Message, MessageKind};
-use super::notes;
 use super::record::Record;
-use super::{Begin, COORDINATOR, Presume, TwoPhaseCommit};
+use super::{Begin, COORDINATOR, Presume, TwoPhaseCommit, notes};
 use crate::atomic_commit::diagram::{
-    CommitDiagram, Content, Doubt, Focus, Kind, Phase, State, bare_label, decision_in, decision_label, work_label,
-    worked_label,
+    CommitDiagram, Content, Doubt, Focus, Kind, Phase, State, bare_label, decision_in, work_label, worked_label,
 };
 use crate::atomic_commit::notes::ASKS;
 use crate::atomic_commit::{TxnId, TxnOutcome, Vote};
@@ -145,7 +143,7 @@ pub(super) fn message_label(world: &World<TwoPhaseCommit>, message: &Message) ->
         Message::BeginCommit { vote: Some(vote), .. } | Message::Vote { vote, .. } => {
             named_text(name, Text::key(vote.word()))
         }
-        Message::Decision { outcome, .. } => decision_label(*outcome),
+        Message::Decision { outcome, .. } => Text::key(outcome.word()),
         Message::Hello { life: incarnation } => count_badge("transaction.diagram.incarnation", *incarnation),
         Message::BeginCommit { vote: None, .. }
         | Message::VoteReq { .. }

@@ -17,7 +17,7 @@ pub(crate) fn formula(config: &Config, nodes: u16, costs: &Costs) -> Option<Form
     if costs.outcome == Some(TxnOutcome::Abort) {
         return None;
     }
-    let (count, read_only) = (costs.count(), costs.read_only_count());
+    let (count, read_only) = (costs.count(), costs.read_only.count());
     let begin = config.begin(nodes);
     let is_asked_first = config.presume == Presume::Commit && begin == Begin::Participant;
     let has_own = begin == Begin::Together && costs.members.contains(COORDINATOR);

@@ -13,17 +13,11 @@ use consistory_protocol_api::Message;
 pub(crate) enum Message {
     /// Asks a participant to execute its part of a transaction.
     #[message(filled('W', Circle), says = "transaction.says.work", bytes = 30 + 17 * actions.len())]
-    Work {
-        /// The transaction.
-        txn: TxnId,
-        /// The actions to execute.
-        actions: Vec<Action>,
-    },
+    Work { txn: TxnId, actions: Vec<Action> },
     /// The response to `Work`.
     #[message(hollow('W', Circle), name = "WorkDone", alias = "Worked", says = "transaction.says.worked")]
     #[message(bytes = 35 + 9 * reads.as_ref().map_or(0, Vec::len))]
     Worked {
-        /// The transaction.
         txn: TxnId,
         /// The participant's incarnation (boot count).
         life: u32,
@@ -33,9 +27,7 @@ pub(crate) enum Message {
     /// A participant asks the coordinator to commit (Gray and Lamport).
     #[message(filled('B', Square), bytes = 35 + 6 * members.len())]
     BeginCommit {
-        /// The transaction.
         txn: TxnId,
-        /// Its participants.
         members: Vec<Member>,
         /// The sender's vote, or `None` if it waits for a vote request like the others.
         vote: Option<Vote>,
@@ -50,51 +42,29 @@ pub(crate) enum Message {
     },
     /// The coordinator asks for a vote: VOTE-REQ, or Prepare.
     #[message(filled('V', Square), says = "transaction.says.vote_req", bytes = 30 + 6 * members.len())]
-    VoteReq {
-        /// The transaction.
-        txn: TxnId,
-        /// Its participants.
-        members: Vec<Member>,
-    },
+    VoteReq { txn: TxnId, members: Vec<Member> },
     /// A participant votes.
     #[message(hollow('V', Square), says = "transaction.says.vote", bytes = 31)]
-    Vote {
-        /// The transaction.
-        txn: TxnId,
-        vote: Vote,
-    },
+    Vote { txn: TxnId, vote: Vote },
     /// COMMIT or ABORT: the decision, from any process that knows it.
     #[message(filled('D', Diamond), says = "transaction.says.decision", bytes = 31)]
-    Decision {
-        /// The transaction.
-        txn: TxnId,
-        /// The decision.
-        outcome: TxnOutcome,
-    },
+    Decision { txn: TxnId, outcome: TxnOutcome },
     /// A participant acknowledges the decision and will not request it again.
     #[message(hollow('K', Diamond))]
-    Ack {
-        /// The transaction.
-        txn: TxnId,
-    },
+    Ack { txn: TxnId },
     /// DECISION-REQ: an in-doubt participant requests the decision.
     #[message(filled('?', Triangle), bytes = 34)]
     DecisionReq {
-        /// The transaction.
         txn: TxnId,
         /// The incarnation in which the receiver executed its part, if it is a participant.
         life: u32,
     },
     /// The response to DECISION-REQ from a participant that does not know the decision.
     #[message(hollow('?', Triangle))]
-    Uncertain {
-        /// The transaction.
-        txn: TxnId,
-    },
+    Uncertain { txn: TxnId },
 }
 
 impl Message {
-    /// Returns the transaction that the message refers to.
     pub(crate) fn txn(&self) -> Option<TxnId> {
         match self {
             Self::Work { txn, .. }

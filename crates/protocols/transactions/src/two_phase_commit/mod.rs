@@ -9,14 +9,13 @@
 //! - [`message`] and [`record`] define the messages and log records.
 //! - [`node`] holds the state and dispatches events to `coordinator` and `participant`.
 //! - `termination` resolves in-doubt transactions, and `recovery` handles restarts.
-//! - `execution` connects the protocol to [`crate::atomic_commit`], which provides the execution phase,
+//! - `node` also connects the protocol to [`crate::atomic_commit`], which provides the execution phase,
 //!   locks, logs and cost counting. [`formula`] gives the expected costs.
 //! - [`properties`] checks a run, and [`mutants`] disables rules.
 //! - `view` and `diagram` render, `why` words decisions, and `spec` describes the protocol to the registry.
 
 mod coordinator;
 mod diagram;
-mod execution;
 pub(crate) mod formula;
 pub(crate) mod message;
 pub(crate) mod mutants;
@@ -37,7 +36,7 @@ use crate::atomic_commit::op::Transaction;
 use crate::atomic_commit::placement::Placement;
 use crate::atomic_commit::spec::{STAGGER, TIMEOUT};
 use crate::atomic_commit::{TxnId, TxnOutcome};
-use consistory_kernel::{ClientRules, Cx, Event, MS, Parameter, ProcessId, Protocol, Time, choices};
+use consistory_kernel::{ClientRules, Event, MS, Parameter, ProcessId, Protocol, Time, choices};
 use consistory_protocol_api::Parameters;
 use message::Message;
 use mutants::Mutant;
@@ -48,9 +47,10 @@ use record::Durable;
 pub(crate) use crate::atomic_commit::MANAGER as COORDINATOR;
 consistory_protocol_api::register!(TwoPhaseCommit);
 
-/// The protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct TwoPhaseCommit;
+
+type Cx<'a> = consistory_kernel::Cx<'a, TwoPhaseCommit>;
 
 /// The parameters, identical on every node. The logging variant and the layout are fixed before the run starts.
 #[derive(Clone, Debug, PartialEq, Eq, Parameters)]
@@ -125,11 +125,6 @@ choices! { Presume {
 } }
 
 impl Config {
-    /// Returns the textbook protocol, with timeouts of a few round trips.
-    pub(crate) fn textbook() -> Self {
-        Self::default()
-    }
-
     /// Returns the effective initiator in a cluster of `nodes` nodes. A single node has every role.
     pub(crate) fn begin(&self, nodes: u16) -> Begin {
         if nodes < 2 { Begin::Together } else { self.begin }
@@ -173,7 +168,6 @@ impl Config {
     }
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     /// The home node waits for its participants to execute their parts.
@@ -207,11 +201,11 @@ impl Protocol for TwoPhaseCommit {
     const DECIDED: Option<u8> = Some(crate::atomic_commit::checker::COMMITTED);
     const CLIENTS: ClientRules<Self> = ClientRules { has_one_server: true, ..ClientRules::DEFAULT };
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
+    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
 
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
+    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
         node.step(cx, event);
     }
 

@@ -1,15 +1,17 @@
-//! A node's state as coordinator and as participant, and event dispatch.
+//! A node's state as coordinator and as participant, event dispatch, and the link to the shared execution phase.
 
 use super::message::Message;
-use super::record::{Record, Write};
-use super::{COORDINATOR, Timer, TwoPhaseCommit};
+use super::mutants::Mutant;
+use super::record::Record;
+use super::{Begin, COORDINATOR, Config, Cx, Timer, TwoPhaseCommit};
 use crate::atomic_commit::checker::MonitorEvent;
 use crate::atomic_commit::execution::RecentTxns;
-use crate::atomic_commit::log::LogWrite;
+use crate::atomic_commit::log::{LogWrite, Write};
+use crate::atomic_commit::members::execution_members;
 use crate::atomic_commit::outbox::Outbox;
-use crate::atomic_commit::site::{Site, UndecidedTxn};
+use crate::atomic_commit::site::{CommitProtocol, ExecutionConfig, Site, UndecidedTxn};
 use crate::atomic_commit::{Member, TxnId, TxnOutcome, Vote, work};
-use consistory_kernel::{Cx, Event, Map, ProcessId, trace};
+use consistory_kernel::{Event, Map, ProcessId, trace};
 use consistory_protocol_api::decisions::Weight;
 
 /// A running node. A pure coordinator has an empty store, and a pure participant coordinates nothing.
@@ -17,7 +19,6 @@ use consistory_protocol_api::decisions::Weight;
 pub(crate) struct Node {
     /// The protocol-independent state.
     pub site: Site<Record, ParticipantTxn, Ended>,
-    /// The transactions that this node coordinates.
     pub coordinated: Map<TxnId, CoordinatorTxn>,
     /// The transactions whose commit this node has begun in this incarnation.
     pub(super) begun: RecentTxns<TxnOutcome>,
@@ -31,14 +32,11 @@ pub(crate) struct Node {
     pub is_helped: bool,
 }
 
-/// The coordinator's state for one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct CoordinatorTxn {
-    /// The participants.
     pub members: Vec<Member>,
     /// The results of the reads, if this node replies to the client.
     pub reads: Vec<Option<i64>>,
-    /// The votes so far.
     pub votes: Map<ProcessId, Vote>,
     /// The decision and the participants that have not acknowledged it, or `None` while votes are collected.
     pub decided: Option<(TxnOutcome, Vec<ProcessId>)>,
@@ -53,7 +51,6 @@ pub(crate) struct ParticipantTxn {
     pub members: Vec<Member>,
     /// The results of all the transaction's reads, if this participant replies to the client.
     pub reply: Option<Vec<Option<i64>>>,
-    /// The participant's progress.
     pub phase: Phase,
 }
 
@@ -112,8 +109,7 @@ impl ParticipantTxn {
 }
 
 impl Node {
-    /// Handles one event.
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, event: Event<TwoPhaseCommit>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<TwoPhaseCommit>) {
         self.site.happened.clear();
         self.is_helped = false;
         match event {
@@ -123,7 +119,7 @@ impl Node {
         }
     }
 
-    fn on_message(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, message: Message) {
+    fn on_message(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: Message) {
         match message {
             Message::Work { txn, actions } => work::on_work(self, cx, from, txn, &actions),
             Message::Worked { txn, life, reads } => work::on_worked(self, cx, from, txn, life, reads),
@@ -144,7 +140,7 @@ impl Node {
         }
     }
 
-    fn on_timer(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, timer: Timer) {
+    fn on_timer(&mut self, cx: &mut Cx<'_>, timer: Timer) {
         match timer {
             Timer::Work(txn) => work::on_work_timeout(self, cx, txn),
             Timer::Request(txn) => work::on_request_timeout(self, cx, txn),
@@ -157,31 +153,32 @@ impl Node {
     }
 
     /// Forces a record to disk before this step sends anything, and acknowledges the decisions flushed with it.
-    pub(super) fn force(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, record: Record) {
-        let write = self.site.force(record);
-        cx.persist(write);
-        for txn in core::mem::take(&mut self.unacknowledged) {
-            self.acknowledge(cx, txn);
-        }
+    pub(super) fn force(&mut self, cx: &mut Cx<'_>, record: Record) {
+        self.site.force(cx, record);
+        self.acknowledge_flushed(cx);
     }
 
     /// Flushes the log and acknowledges the decisions that were buffered.
-    pub(super) fn flush(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
+    pub(super) fn flush(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         self.site.happened.push(MonitorEvent::Forced { txn });
         let records = self.site.log.flush();
         cx.persist(Write::Log(LogWrite::Force(records)));
+        self.acknowledge_flushed(cx);
+    }
+
+    fn acknowledge_flushed(&mut self, cx: &mut Cx<'_>) {
         for txn in core::mem::take(&mut self.unacknowledged) {
             self.acknowledge(cx, txn);
         }
     }
 
-    pub(super) fn acknowledge(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
+    pub(super) fn acknowledge(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         self.site.happened.push(MonitorEvent::Acknowledged { txn });
         cx.send(COORDINATOR, Message::Ack { txn });
     }
 
     /// Sends and counts a message of the commit protocol.
-    pub(super) fn send(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, to: ProcessId, message: Message) {
+    pub(super) fn send(&mut self, cx: &mut Cx<'_>, to: ProcessId, message: Message) {
         if let Some(txn) = message.txn() {
             self.site.happened.push(MonitorEvent::Message { txn });
         }
@@ -189,30 +186,65 @@ impl Node {
     }
 
     /// Sends one message of a round, through the outbox if rounds are staggered.
-    pub(super) fn send_staggered(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, to: ProcessId, message: Message) {
+    pub(super) fn send_staggered(&mut self, cx: &mut Cx<'_>, to: ProcessId, message: Message) {
         let stagger = cx.config().stagger;
         if stagger == 0 && self.outbox.is_empty() {
             self.send(cx, to, message);
         } else if self.outbox.push(to, message) {
-            cx.set_timer(Timer::Outbox, stagger..=stagger);
+            cx.set_timer_after(Timer::Outbox, stagger);
         }
     }
 
-    /// Sends the next message in the outbox.
-    fn send_next(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>) {
+    fn send_next(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "stagger");
         trace!(cx, "send-next");
         if let Some((to, message)) = self.outbox.pop() {
             self.send(cx, to, message);
         }
         if !self.outbox.is_empty() {
-            let stagger = cx.config().stagger;
-            cx.set_timer(Timer::Outbox, stagger..=stagger);
+            cx.set_timer_after(Timer::Outbox, cx.config().stagger);
         }
     }
 
     /// Returns whether this node coordinates an undecided transaction.
     pub(crate) fn is_collecting(&self) -> bool {
         self.coordinated.values().any(|coordination| coordination.decided.is_none())
+    }
+}
+
+impl CommitProtocol for TwoPhaseCommit {
+    type Record = Record;
+    type Part = ParticipantTxn;
+    type Ended = Ended;
+
+    // Defines the items of this trait that are the same for all commit protocols.
+    execution_members!();
+
+    fn accepts_late_work(cx: &Cx<'_>) -> bool {
+        cx.has_mutant(Mutant::AcceptLateWork)
+    }
+
+    fn terms(config: &Config, nodes: u16) -> ExecutionConfig {
+        ExecutionConfig {
+            placement: config.placement(nodes),
+            // The "holder" is the participant that stores the transaction's first key.
+            is_executed_by_holder: config.begin(nodes) == Begin::Participant,
+            work_timeout: config.work_timeout,
+            lock_timeout: config.lock_timeout,
+        }
+    }
+
+    fn begin_commit(node: &mut Node, cx: &mut Cx<'_>, txn: TxnId, members: Vec<Member>, reads: Vec<Option<i64>>) {
+        if cx.me() == COORDINATOR {
+            let initiator_vote = None;
+            node.coordinate(cx, txn, members, reads, initiator_vote);
+        } else {
+            node.request_commit(cx, txn, members, reads);
+        }
+    }
+
+    /// Returns the transactions that the node coordinates, each with whether it is still undecided.
+    fn coordinated(node: &Node) -> Vec<(TxnId, bool)> {
+        node.coordinated.iter().map(|(txn, state)| (*txn, state.decided.is_none())).collect()
     }
 }

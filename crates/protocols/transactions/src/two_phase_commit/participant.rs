@@ -3,9 +3,8 @@
 use super::message::Message;
 use super::mutants::Mutant;
 use super::node::{Ended, Node, Phase};
-use super::notes;
 use super::record::Record;
-use super::{COORDINATOR, Presume, Timer, TwoPhaseCommit};
+use super::{COORDINATOR, Cx, Presume, Timer, TwoPhaseCommit, notes};
 use crate::atomic_commit::checker::{MonitorEvent, Role};
 use crate::atomic_commit::notes::{LEARNS, VOTES_NO};
 use crate::atomic_commit::op::Reply;
@@ -13,7 +12,7 @@ use crate::atomic_commit::site::{CommitProtocol, LogRecord, UndecidedTxn, Wait};
 use crate::atomic_commit::why::{self, decides, records};
 use crate::atomic_commit::work::{abort_work, arm_timeout, wake};
 use crate::atomic_commit::{Member, TxnId, TxnOutcome, Vote, fact};
-use consistory_kernel::{Cx, Fact, ProcessId, trace};
+use consistory_kernel::{Fact, ProcessId, trace};
 use consistory_protocol_api::decisions::Decision;
 use consistory_scene::text;
 
@@ -23,7 +22,7 @@ impl Node {
     /// request.
     pub(super) fn request_commit(
         &mut self,
-        cx: &mut Cx<'_, TwoPhaseCommit>,
+        cx: &mut Cx<'_>,
         txn: TxnId,
         members: Vec<Member>,
         reads: Vec<Option<i64>>,
@@ -50,8 +49,7 @@ impl Node {
         self.send(cx, COORDINATOR, Message::BeginCommit { txn, members, vote, life });
     }
 
-    /// Handles the coordinator's vote request.
-    pub(super) fn on_vote_req(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, members: Vec<Member>) {
+    pub(super) fn on_vote_req(&mut self, cx: &mut Cx<'_>, txn: TxnId, members: Vec<Member>) {
         trace!(cx, "vote-req");
         let me = Member { id: cx.me(), life: self.site.life };
         let is_lost = !members.contains(&me);
@@ -93,7 +91,7 @@ impl Node {
 
     /// Votes on the executed part. A yes commits the participant to follow the decision, so it first forces a record
     /// with everything needed to do so.
-    pub(super) fn vote(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, members: Vec<Member>) -> Vote {
+    pub(super) fn vote(&mut self, cx: &mut Cx<'_>, txn: TxnId, members: Vec<Member>) -> Vote {
         trace!(cx, "vote-req");
         let Some(part) = self.site.parts.get_mut(&txn) else { return Vote::No };
         let changes = self.site.store.changes(txn);
@@ -131,10 +129,9 @@ impl Node {
                 part.phase = Phase::Prepared { asked: 0, helpless: Vec::new() };
                 let reply = part.reply.clone();
                 self.log_yes(cx, Record::Yes { txn, members, changes, reply });
-                let timeout = cx.config().decision_timeout;
-                cx.set_timer(Timer::Doubt(txn), timeout..=timeout);
+                cx.set_timer_after(Timer::Doubt(txn), cx.config().decision_timeout);
                 if cx.has_mutant(Mutant::UnlockAtVote) {
-                    let done = self.site.store.unlock(txn);
+                    let done = self.site.store.release(txn);
                     wake(self, cx, done);
                 }
             }
@@ -142,7 +139,7 @@ impl Node {
         vote
     }
 
-    fn log_yes(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, record: Record) {
+    fn log_yes(&mut self, cx: &mut Cx<'_>, record: Record) {
         let txn = record.txn();
         if cx.has_mutant(Mutant::NoPreparedRecord) {
             cx.note(notes::VOTES_YES_UNLOGGED, &[fact(txn)]);
@@ -155,26 +152,17 @@ impl Node {
         }
     }
 
-    /// Handles a decision message.
-    pub(super) fn on_decision(
-        &mut self,
-        cx: &mut Cx<'_, TwoPhaseCommit>,
-        from: ProcessId,
-        txn: TxnId,
-        outcome: TxnOutcome,
-    ) {
-        trace!(cx, "learn", Fact::Word(outcome.word()));
+    pub(super) fn on_decision(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId, outcome: TxnOutcome) {
+        trace!(cx, "learn", outcome.fact());
         let Some(part) = self.site.parts.get(&txn) else {
             self.on_repeated_decision(cx, from, txn, outcome);
             return;
         };
         let is_from_peer = part.is_in_doubt() && from != COORDINATOR;
-        let facts = [("from", Fact::Process(from)), ("outcome", Fact::Word(outcome.word()))];
         let key = if is_from_peer { notes::LEARNS_PEER } else { LEARNS };
-        cx.note(key, &[fact(txn), facts[0], facts[1]]);
-        records(cx, &self.site.log, txn, || {
-            why::learns(from, outcome, matches!(part.phase, Phase::Prepared { asked: 1.., .. }))
-        });
+        cx.note(key, &[fact(txn), ("from", Fact::Process(from)), ("outcome", outcome.fact())]);
+        let has_asked = matches!(part.phase, Phase::Prepared { asked: 1.., .. });
+        records(cx, &self.site.log, txn, || why::learns(from, outcome, has_asked));
         trace!(cx, "apply-decision");
         let is_stable = if !part.is_in_doubt() && outcome == TxnOutcome::Abort {
             abort_work(self, cx, txn);
@@ -197,13 +185,7 @@ impl Node {
 
     /// Handles a decision on a transaction that has ended here or never began. It will never begin, so the decision can
     /// be acknowledged.
-    fn on_repeated_decision(
-        &mut self,
-        cx: &mut Cx<'_, TwoPhaseCommit>,
-        from: ProcessId,
-        txn: TxnId,
-        outcome: TxnOutcome,
-    ) {
+    fn on_repeated_decision(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId, outcome: TxnOutcome) {
         if self.site.past.begin(txn) {
             self.site.past.end(txn, Ended::Decided(outcome));
         }
@@ -221,7 +203,7 @@ impl Node {
 
     /// Commits or rolls back, and releases the locks. Returns `true` if the participant would not request the decision
     /// again after a restart.
-    pub(super) fn learn(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, outcome: TxnOutcome) -> bool {
+    pub(super) fn learn(&mut self, cx: &mut Cx<'_>, txn: TxnId, outcome: TxnOutcome) -> bool {
         let Some(part) = self.site.parts.remove(&txn) else { return true };
         cx.cancel_timer(Timer::Doubt(txn));
         cx.cancel_timer(Timer::Request(txn));

@@ -9,17 +9,10 @@ use consistory_protocol_api::blocks::kv::Key;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Record {
     /// The coordinator starts to collect votes: start-2PC, or the collecting record of presumed commit.
-    Start {
-        /// The transaction.
-        txn: TxnId,
-        /// Its participants.
-        members: Vec<Member>,
-    },
+    Start { txn: TxnId, members: Vec<Member> },
     /// The coordinator has decided.
     Decided {
-        /// The transaction.
         txn: TxnId,
-        /// The decision.
         outcome: TxnOutcome,
         /// The participants that need the decision, excluding the coordinator's own node.
         targets: Vec<ProcessId>,
@@ -27,15 +20,10 @@ pub(crate) enum Record {
         reads: Vec<Option<i64>>,
     },
     /// All participants have acknowledged the decision.
-    End {
-        /// The transaction.
-        txn: TxnId,
-    },
+    End { txn: TxnId },
     /// A participant votes yes: it is prepared.
     Yes {
-        /// The transaction.
         txn: TxnId,
-        /// Its participants.
         members: Vec<Member>,
         /// The keys that the transaction wrote at this node, with their new values.
         changes: Vec<(Key, i64)>,
@@ -43,12 +31,7 @@ pub(crate) enum Record {
         reply: Option<Vec<Option<i64>>>,
     },
     /// A participant has learned the decision, or has aborted before it voted.
-    Learned {
-        /// The transaction.
-        txn: TxnId,
-        /// The decision.
-        outcome: TxnOutcome,
-    },
+    Learned { txn: TxnId, outcome: TxnOutcome },
 }
 
 impl LogRecord for Record {
@@ -76,6 +59,3 @@ impl LogRecord for Record {
 
 /// The state that survives a crash.
 pub(crate) type Durable = log::Durable<Record>;
-
-/// A forced write.
-pub(crate) type Write = log::Write<Record>;

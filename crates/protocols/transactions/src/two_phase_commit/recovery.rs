@@ -6,18 +6,15 @@
 
 use super::message::Message;
 use super::node::{CoordinatorTxn, Ended, Node, ParticipantTxn, Phase};
-use super::notes;
-use super::record::{Durable, Record, Write};
-use super::why;
-use super::{Begin, COORDINATOR, TwoPhaseCommit};
+use super::record::{Durable, Record};
+use super::{Begin, COORDINATOR, Cx, notes, why};
 use crate::atomic_commit::execution::RecentTxns;
-use crate::atomic_commit::log::LogWrite;
 use crate::atomic_commit::op::Reply;
 use crate::atomic_commit::outbox::Outbox;
 use crate::atomic_commit::site::{LogRecord, Site};
 use crate::atomic_commit::why::{decides, records};
 use crate::atomic_commit::{Member, TxnId, TxnOutcome, fact, number};
-use consistory_kernel::{Cx, Map, MarkKind, ProcessId, trace};
+use consistory_kernel::{Map, MarkKind, ProcessId, trace};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::decisions::{Decision, Weight};
 use consistory_scene::text;
@@ -27,10 +24,9 @@ type PreparedTxns = Map<TxnId, (ParticipantTxn, Vec<(Key, i64)>)>;
 
 impl Node {
     /// Boots from stable storage.
-    pub(super) fn start(cx: &mut Cx<'_, TwoPhaseCommit>, durable: &Durable) -> Self {
-        cx.persist(Write::Log(LogWrite::Boot));
+    pub(super) fn start(cx: &mut Cx<'_>, durable: &Durable) -> Self {
         let mut node = Self {
-            site: Site::boot(durable),
+            site: Site::boot(cx, durable),
             coordinated: Map::new(),
             begun: RecentTxns::default(),
             coordinator_incarnation: 1,
@@ -51,7 +47,7 @@ impl Node {
     }
 
     /// Announces a new incarnation to participants that initiate commits. They assume the first one by default.
-    fn announce_incarnation(&self, cx: &mut Cx<'_, TwoPhaseCommit>) {
+    fn announce_incarnation(&self, cx: &mut Cx<'_>) {
         if self.site.life > 1 && cx.config().begin(cx.node_count()) == Begin::Participant {
             for peer in cx.peers() {
                 cx.send(peer, Message::Hello { life: self.site.life });
@@ -60,7 +56,7 @@ impl Node {
     }
 
     /// Replays the log: redoes committed writes and collects the unfinished transactions.
-    fn replay(&mut self, cx: &Cx<'_, TwoPhaseCommit>, durable: &Durable) -> PreparedTxns {
+    fn replay(&mut self, cx: &Cx<'_>, durable: &Durable) -> PreparedTxns {
         let mut prepared = PreparedTxns::new();
         for record in durable.log.iter() {
             let txn = record.txn();
@@ -94,10 +90,9 @@ impl Node {
         prepared
     }
 
-    /// Replays the coordinator's decision record.
     fn replay_decision(
         &mut self,
-        cx: &Cx<'_, TwoPhaseCommit>,
+        cx: &Cx<'_>,
         txn: TxnId,
         outcome: TxnOutcome,
         targets: &[ProcessId],
@@ -127,7 +122,7 @@ impl Node {
     }
 
     /// Reacquires the locks of in-doubt transactions, and requests their decisions at once.
-    fn restore_prepared(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, prepared: PreparedTxns) {
+    fn restore_prepared(&mut self, cx: &mut Cx<'_>, prepared: PreparedTxns) {
         for (txn, (part, changes)) in prepared {
             cx.note(notes::RELOCKS, &[fact(txn), number("changes", changes.len())]);
             self.site.store.restore(txn, &changes);
@@ -142,7 +137,7 @@ impl Node {
 
     /// Aborts the coordinator's undecided transactions, also at the participant on its own node, and resends
     /// unacknowledged decisions.
-    fn recover_coordinator(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>) {
+    fn recover_coordinator(&mut self, cx: &mut Cx<'_>) {
         let found: Vec<(TxnId, bool)> =
             self.coordinated.iter().map(|(txn, state)| (*txn, state.decided.is_some())).collect();
         for (txn, is_decided) in found {

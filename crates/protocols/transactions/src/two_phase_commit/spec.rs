@@ -24,7 +24,7 @@ impl Spec for TwoPhaseCommit {
     const NODES_MAX: u16 = 8;
 
     fn defaults() -> Setup<Self> {
-        default_setup(4, Config::textbook())
+        default_setup(4, Config::default())
     }
 
     fn setting_notes(node_count: u16, _: &Config, notes: &mut SettingNotes) {

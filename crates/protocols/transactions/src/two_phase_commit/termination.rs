@@ -5,20 +5,19 @@
 use super::message::Message;
 use super::mutants::Mutant;
 use super::node::{Ended, Node, Phase};
-use super::notes;
-use super::{COORDINATOR, Timer, TwoPhaseCommit};
+use super::{COORDINATOR, Cx, Timer, notes};
 use crate::atomic_commit::checker::MonitorEvent;
 use crate::atomic_commit::site::UndecidedTxn;
 use crate::atomic_commit::why::{self, decides, records};
 use crate::atomic_commit::work::abort_work;
 use crate::atomic_commit::{TxnId, TxnOutcome, fact, number};
-use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, trace};
+use consistory_kernel::{Fact, MarkKind, ProcessId, trace};
 use consistory_protocol_api::decisions::Decision;
 use consistory_scene::text;
 
 impl Node {
     /// Handles an in-doubt participant's timeout while it waits for the decision.
-    pub(super) fn on_decision_timeout(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
+    pub(super) fn on_decision_timeout(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         if !self.site.parts.get(&txn).is_some_and(UndecidedTxn::is_in_doubt) {
             return;
         }
@@ -37,7 +36,7 @@ impl Node {
     }
 
     /// Sends the decision requests and arms the retry timer.
-    pub(super) fn request_decision(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
+    pub(super) fn request_decision(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         let Phase::Prepared { asked, helpless } = &mut part.phase else { return };
         let key = match *asked {
@@ -64,12 +63,11 @@ impl Node {
         for (id, life) in requests.into_iter().filter(|(id, _)| *id != me) {
             self.send(cx, id, Message::DecisionReq { txn, life });
         }
-        let timeout = cx.config().decision_timeout;
-        cx.set_timer(Timer::Doubt(txn), timeout..=timeout);
+        cx.set_timer_after(Timer::Doubt(txn), cx.config().decision_timeout);
     }
 
     /// Handles an in-doubt participant's decision request.
-    pub(super) fn on_decision_req(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId, life: u32) {
+    pub(super) fn on_decision_req(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId, life: u32) {
         if cx.me() == COORDINATOR {
             self.on_coordinator_decision_req(cx, from, txn);
             return;
@@ -77,9 +75,8 @@ impl Node {
         let asker = ("asker", Fact::Process(from));
         trace!(cx, "peer-req", from);
         if let Some(outcome) = self.known_outcome(cx, txn, life) {
-            let word = ("outcome", Fact::Word(outcome.word()));
-            trace!(cx, "help", Fact::Word(outcome.word()));
-            cx.note("transaction.helps", &[fact(txn), asker, word]);
+            trace!(cx, "help", outcome.fact());
+            cx.note("transaction.helps", &[fact(txn), asker, ("outcome", outcome.fact())]);
             self.send(cx, from, Message::Decision { txn, outcome });
         } else {
             trace!(cx, "cannot-help");
@@ -90,7 +87,7 @@ impl Node {
 
     /// Returns the outcome that this participant can report: the decision if it knows it, or abort if it has not voted
     /// yes and never will. Returns `None` if it is in doubt or may have voted read-only.
-    fn known_outcome(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, life: u32) -> Option<TxnOutcome> {
+    fn known_outcome(&mut self, cx: &mut Cx<'_>, txn: TxnId, life: u32) -> Option<TxnOutcome> {
         if let Some(part) = self.site.parts.get(&txn) {
             if part.is_in_doubt() {
                 return None;
@@ -118,7 +115,7 @@ impl Node {
     }
 
     /// Records that another participant does not know the decision either.
-    pub(super) fn on_uncertain(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId) {
+    pub(super) fn on_uncertain(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId) {
         trace!(cx, "on-uncertain");
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         let Phase::Prepared { helpless, .. } = &mut part.phase else { return };
@@ -126,11 +123,8 @@ impl Node {
             helpless.push(from);
         }
         cx.note("two-phase-commit.no_help", &[fact(txn), ("from", Fact::Process(from))]);
-        if part
-            .members
-            .iter()
-            .all(|member| [cx.me(), COORDINATOR].contains(&member.id) || helpless.contains(&member.id))
-        {
+        let is_no_help = |id| id == cx.me() || id == COORDINATOR || helpless.contains(&id);
+        if part.members.iter().all(|member| is_no_help(member.id)) {
             decides(cx, txn, || Decision::step(text!("two-phase-commit.why.no_help")).awaiting([COORDINATOR]));
         }
     }

@@ -23,7 +23,7 @@ fn costs_match_the_formulas() {
         let count = u32::from(participants);
         for begin in BEGINS {
             for presume in PRESUMPTIONS {
-                let mut run = new_run(Config { begin, presume, ..Config::textbook() }, participants);
+                let mut run = new_run(Config { begin, presume, ..Config::default() }, participants);
                 run.submit(&writes(participants));
                 run.run_until(300 * MS);
                 let is_collecting = u32::from(presume == Presume::Commit);
@@ -55,7 +55,7 @@ fn read_only_participants_cost_what_the_formulas_say() {
     for op in ops {
         for begin in BEGINS {
             for presume in PRESUMPTIONS {
-                let mut run = new_run(Config { begin, presume, read_only: true, ..Config::textbook() }, 3);
+                let mut run = new_run(Config { begin, presume, read_only: true, ..Config::default() }, 3);
                 run.submit(op);
                 run.run_until(300 * MS);
                 let costs = run.costs();
@@ -81,7 +81,7 @@ fn a_crash_at_any_time_preserves_atomicity() {
             read_only: index % 2 == 0,
             cooperative: index % 3 == 0,
             stagger: 3 * MS,
-            ..Config::textbook()
+            ..Config::default()
         };
         for crashed in (0..3).map(ProcessId) {
             for time in (10..130).step_by(3) {
@@ -102,7 +102,7 @@ fn a_crash_at_any_time_preserves_atomicity() {
 /// A read-only vote is not logged, so after a restart rm1 cannot tell it from no vote, which would mean abort.
 #[test]
 fn a_restarted_read_only_participant_does_not_report_an_abort() {
-    let mut run = new_run(Config { read_only: true, cooperative: true, ..Config::textbook() }, 2);
+    let mut run = new_run(Config { read_only: true, cooperative: true, ..Config::default() }, 2);
     run.submit("txn read x, write y 1");
     run.run_until(42 * MS);
     let reader = ProcessId(1);
@@ -119,7 +119,7 @@ fn a_restarted_read_only_participant_does_not_report_an_abort() {
 #[test]
 fn a_duplicate_request_is_executed_once() {
     for begin in BEGINS {
-        assert_executed_once::<TwoPhaseCommit>(Config { begin, ..Config::textbook() });
+        assert_executed_once::<TwoPhaseCommit>(Config { begin, ..Config::default() });
     }
 }
 
@@ -127,7 +127,7 @@ fn a_duplicate_request_is_executed_once() {
 fn a_transaction_reported_as_aborted_is_never_executed() {
     for begin in [Begin::Coordinator, Begin::Participant, Begin::Together] {
         for presume in [Presume::Nothing, Presume::Abort, Presume::Commit] {
-            let config = Config { begin, presume, ..Config::textbook() };
+            let config = Config { begin, presume, ..Config::default() };
             new_run(config, 2).assert_abort_is_final(&format!("{begin:?} {presume:?}"));
         }
     }
@@ -137,7 +137,7 @@ fn a_transaction_reported_as_aborted_is_never_executed() {
 #[test]
 fn a_short_vote_timeout_aborts_despite_unanimous_yes() {
     for (timeout, is_aborted) in [(15 * MS, true), (150 * MS, false)] {
-        let mut run = new_run(Config { vote_timeout: timeout, ..Config::textbook() }, 2);
+        let mut run = new_run(Config { vote_timeout: timeout, ..Config::default() }, 2);
         run.submit("txn write x 1, write y 1");
         run.run_until(1_000 * MS);
         assert_eq!(run.world.reached() >> ABORTED_DESPITE_YES & 1 == 1, is_aborted, "{timeout}");
@@ -153,7 +153,7 @@ fn the_vote_no_directive_aborts_one_transaction() {
 /// rm1 is in doubt and restarts with its log intact. Another transaction on the same key must wait.
 #[test]
 fn an_in_doubt_transaction_is_relocked_after_a_restart() {
-    let mut run = new_run(Config { lock_timeout: 2_000 * MS, ..Config::textbook() }, 2);
+    let mut run = new_run(Config { lock_timeout: 2_000 * MS, ..Config::default() }, 2);
     run.submit("txn write x 1, write y 1");
     run.run_until(42 * MS);
     let rm1 = ProcessId(1);
@@ -173,7 +173,7 @@ fn an_in_doubt_transaction_is_relocked_after_a_restart() {
 
 #[test]
 fn a_single_node_has_every_role() {
-    let mut run = new_run(Config { begin: Begin::Participant, ..Config::textbook() }, 0);
+    let mut run = new_run(Config { begin: Begin::Participant, ..Config::default() }, 0);
     run.submit("txn write x 1, write y 1, read x");
     run.run_until(200 * MS);
     assert_eq!((run.value("x"), run.value("y")), (Some(1), Some(1)));
@@ -182,7 +182,7 @@ fn a_single_node_has_every_role() {
 
 #[test]
 fn cards_show_logs_and_locks() {
-    let mut run = new_run(Config::textbook(), 2);
+    let mut run = new_run(Config::default(), 2);
     run.submit("txn write x 1, read y");
     run.run_until(42 * MS);
     assert_eq!([0, 1].map(|id| run.log_labels(id)), ["(S)", "Y"]);
@@ -193,10 +193,10 @@ fn cards_show_logs_and_locks() {
 
 #[test]
 fn names_follow_the_layout() {
-    let mut config = Config::textbook();
+    let mut config = Config::default();
     let names = |config: &Config| TwoPhaseCommit::names(4, config);
     assert_eq!(names(&config).name(COORDINATOR), "tm");
     config.begin = Begin::Together;
     assert_eq!(names(&config).name(COORDINATOR), "rm1");
-    assert_eq!(TwoPhaseCommit::names(1, &Config::textbook()).nodes(), 1);
+    assert_eq!(TwoPhaseCommit::names(1, &Config::default()).nodes(), 1);
 }

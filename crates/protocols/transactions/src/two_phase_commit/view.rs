@@ -3,22 +3,21 @@
 use super::formula::formula;
 use super::message::Message;
 use super::node::{CoordinatorTxn, Node, ParticipantTxn, Phase};
-use super::record::{Durable, Record};
+use super::record::Record;
 use super::{COORDINATOR, Timer, TwoPhaseCommit, diagram};
 use crate::atomic_commit::costs::{Costs, Formula};
 use crate::atomic_commit::diagram::{CommitDiagram, evidence};
 use crate::atomic_commit::members::render_members;
 use crate::atomic_commit::site::LogRecord;
 use crate::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
-use crate::atomic_commit::{Member, TxnOutcome, Vote, view};
-use consistory_kernel::{ProcessId, Violation, World};
-use consistory_protocol_api::blocks::cards::{field, sign, word_field};
+use crate::atomic_commit::{TxnOutcome, Vote, view};
+use consistory_kernel::{ProcessId, World};
+use consistory_protocol_api::blocks::cards::{sign, word_field};
 use consistory_protocol_api::blocks::why::{names, number};
 use consistory_protocol_api::capabilities::Narration;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{Glyph, Render, forward};
-use consistory_scene::diagram::Alert;
-use consistory_scene::{Arg, Card, Emphasis, Field, QuorumProgress, Sign, Text, Tone, text};
+use consistory_scene::{Card, Emphasis, Field, QuorumProgress, Sign, Text, Tone, text};
 
 impl Render for TwoPhaseCommit {
     const NARRATION: Narration<Self> = Narration {
@@ -32,11 +31,7 @@ impl Render for TwoPhaseCommit {
         view::card(world, id, node, role(world, id, node), dots(node))
     }
 
-    forward!(message_label => diagram::message_label);
-
-    fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
-        evidence::violation(world, violation)
-    }
+    forward!(message_label => diagram::message_label, violation => evidence::violation);
 
     fn glyph(message: &Message) -> Glyph {
         let look = message.look();
@@ -63,11 +58,11 @@ impl Render for TwoPhaseCommit {
             Message::Work { actions, .. } => fields.push(view::work_field(actions)),
             Message::Worked { life, reads, .. } => fields.extend(view::worked_fields(*life, reads.as_deref())),
             Message::BeginCommit { members, vote, life, .. } => {
-                fields.push(members_field(members));
+                fields.push(view::members_field(members));
                 fields.extend(vote.map(|vote| word_field("transaction.field.vote", vote.word())));
                 fields.push(view::life_field(*life));
             }
-            Message::VoteReq { members, .. } => fields.push(members_field(members)),
+            Message::VoteReq { members, .. } => fields.push(view::members_field(members)),
             Message::Vote { vote, .. } => fields.push(word_field("transaction.field.vote", vote.word())),
             Message::Decision { outcome, .. } => fields.push(view::decision_field(*outcome)),
             Message::Hello { life } | Message::DecisionReq { life, .. } => fields.push(view::life_field(*life)),
@@ -84,29 +79,21 @@ impl Render for TwoPhaseCommit {
 }
 
 impl CommitView for TwoPhaseCommit {
-    fn disk(disk: &Durable) -> &Durable {
-        disk
-    }
-
     fn look(record: &Record) -> RecordStyle {
         let (label, tone, title) = match record {
             Record::Start { .. } => ("S", Tone::Neutral, "two-phase-commit.record.start"),
-            Record::Decided { outcome, .. } => {
-                let (label, title) = match outcome {
-                    TxnOutcome::Commit => ("C", "two-phase-commit.record.decided_commit"),
-                    TxnOutcome::Abort => ("A", "two-phase-commit.record.decided_abort"),
-                };
-                (label, outcome_tone(*outcome), title)
+            Record::Decided { outcome: TxnOutcome::Commit, .. } => {
+                ("C", Tone::Good, "two-phase-commit.record.decided_commit")
+            }
+            Record::Decided { outcome: TxnOutcome::Abort, .. } => {
+                ("A", Tone::Bad, "two-phase-commit.record.decided_abort")
             }
             Record::End { .. } => ("E", Tone::Muted, "two-phase-commit.record.end"),
             Record::Yes { .. } => ("Y", Tone::Warning, "two-phase-commit.record.yes"),
-            Record::Learned { outcome, .. } => {
-                let (label, title) = view::decision_label(*outcome);
-                (label, outcome_tone(*outcome), title)
-            }
+            Record::Learned { outcome: TxnOutcome::Commit, .. } => ("c", Tone::Good, "transaction.record.commit"),
+            Record::Learned { outcome: TxnOutcome::Abort, .. } => ("a", Tone::Bad, "transaction.record.abort"),
         };
-        let title = text!(title, txn = record.txn().arg());
-        RecordStyle { label, tone, title }
+        RecordStyle { label, tone, title: text!(title, txn = record.txn().arg()) }
     }
 
     fn timer_key(timer: Timer) -> &'static str {
@@ -164,23 +151,10 @@ fn dots(node: &Node) -> Option<QuorumProgress> {
     Some(QuorumProgress { have: u16::try_from(have).unwrap_or(u16::MAX), quorum: total, total })
 }
 
-/// Returns the field for the number of participants.
-fn members_field(members: &[Member]) -> Field {
-    field("transaction.field.participants", members.len())
-}
-
 fn coordination_text(world: &World<TwoPhaseCommit>, state: &CoordinatorTxn) -> Text {
     match &state.decided {
-        None => {
-            let voted = |id: &ProcessId| state.votes.contains_key(id);
-            let missing: Vec<ProcessId> =
-                state.members.iter().map(|member| member.id).filter(|id| !voted(id)).collect();
-            text!("two-phase-commit.state.collecting", missing = names(world, &missing))
-        }
-        Some((outcome, waiting)) => {
-            let text = text!("two-phase-commit.state.telling", outcome = Arg::Word(outcome.word()));
-            text.with("waiting", names(world, waiting))
-        }
+        None => text!("two-phase-commit.state.collecting", missing = names(world, &state.voters(None))),
+        Some((outcome, waiting)) => text!("two-phase-commit.state.telling", outcome, waiting = names(world, waiting)),
     }
 }
 

@@ -1,12 +1,12 @@
 //! The decisions that explain a run, besides those that all commit protocols share.
 
 use super::node::CoordinatorTxn;
-use super::{Presume, TwoPhaseCommit};
+use super::{Cx, Presume};
 use crate::atomic_commit::why::{awaits, ids};
 use crate::atomic_commit::{Member, TxnOutcome, Vote};
-use consistory_kernel::{Cx, ProcessId};
+use consistory_kernel::ProcessId;
 use consistory_protocol_api::decisions::{Decision, Weight, listed};
-use consistory_scene::{Arg, text};
+use consistory_scene::text;
 
 impl CoordinatorTxn {
     /// Returns the participants whose vote is `vote`, or with `None` those that have not voted.
@@ -17,7 +17,7 @@ impl CoordinatorTxn {
     }
 }
 
-pub(super) fn collects(cx: &Cx<'_, TwoPhaseCommit>, members: &[Member]) -> Decision {
+pub(super) fn collects(cx: &Cx<'_>, members: &[Member]) -> Decision {
     let is_forced = cx.config().presume == Presume::Commit && !cx.has_mutant(super::Mutant::UnforcedStart);
     awaits(if is_forced { "two-phase-commit.why.collects" } else { "transaction.why.collects" }, ids(members))
 }
@@ -30,10 +30,10 @@ pub(super) fn commits(state: &CoordinatorTxn) -> Decision {
 
 /// Explains why the coordinator sends a decision again to the participants that have not acknowledged it.
 pub(super) fn resends(key: &'static str, weight: Weight, outcome: TxnOutcome, waiting: &[ProcessId]) -> Decision {
-    let text = text!(key, outcome = Arg::Word(outcome.word()), nodes = listed(waiting.to_vec()));
+    let text = text!(key, outcome, nodes = listed(waiting.to_vec()));
     Decision::new(text, weight).awaiting(waiting.to_vec())
 }
 
 pub(super) fn presumes(outcome: TxnOutcome) -> Decision {
-    Decision::step(text!("two-phase-commit.why.presumes", outcome = Arg::Word(outcome.word())))
+    Decision::step(text!("two-phase-commit.why.presumes", outcome))
 }

@@ -32,7 +32,6 @@ const END_OF_AXIS: u64 = u64::MAX;
 type Scale<'a> = &'a dyn Fn(Moment) -> u64;
 
 impl<P: CommitDiagram> Focus<'_, P> {
-    /// Draws the diagram.
     pub(crate) fn diagram(&self, cx: &DiagramContext<'_, P>) -> Diagram {
         // If any participants are in doubt, this says what they are waiting for.
         let doubt = P::doubt(self);
@@ -205,9 +204,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
                 changes[..index].iter().rev().take_while(|earlier| earlier.state != Some(State::Crashed));
             let is_repeated = since_crash.any(|earlier| earlier.state == change.state);
             if !is_repeated && let Some(record) = change.state.and_then(|state| self.record_on_disk(id, state)) {
-                let record_style = P::look(record);
-                let title =
-                    node_text("transaction.why.stable", id).with("record", Arg::Text(Box::new(record_style.title)));
+                let title = text!("transaction.why.stable", node = id, record = P::look(record).title);
                 lanes.record((lane, axis.at(change.at)), title);
             }
         }
@@ -217,8 +214,8 @@ impl<P: CommitDiagram> Focus<'_, P> {
         let padlock_tone = is_locked.then_some(Tone::Warning);
         lanes.hold(lane, chips, padlock_tone);
         if let Some(wait) = store.and_then(|store| store.waits().next()) {
-            let text = text!("transaction.diagram.waits", client = wait.txn.client);
-            let chip = Chip::new(text.with("key", Arg::Plain(wait.key.to_string())));
+            let chip =
+                Chip::new(text!("transaction.diagram.waits", client = wait.txn.client, key = wait.key.to_string()));
             lanes.state((lane, END_OF_AXIS), chip.tone(Tone::Client).solid());
         }
     }
@@ -377,11 +374,8 @@ fn draw_messages(lanes: &mut Lanes, past: &Past, axis: &Axis, ballot_start: Opti
         // time, so an overlap means that the labelled message was sent before this message ended.
         let is_round_labelled = labelled.iter().any(|(drawn, sent_at)| *drawn == label && *sent_at <= transfer.end);
         if !is_round_labelled {
-            lanes.label_trail(
-                sent,
-                ended,
-                label.clone().tone(if transfer.loss.is_some() { kind.phase.tone() } else { tone(transfer) }),
-            );
+            let label_tone = if transfer.loss.is_some() { kind.phase.tone() } else { tone(transfer) };
+            lanes.label_trail(sent, ended, label.clone().tone(label_tone));
             labelled.push((label, transfer.origin.at));
         }
     }

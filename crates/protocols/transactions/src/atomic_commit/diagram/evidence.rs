@@ -7,16 +7,14 @@ use crate::atomic_commit::view::outcome_tone;
 use crate::atomic_commit::{TxnId, TxnOutcome};
 use consistory_kernel::{NodeSet, ProcessId, Violation, World};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
-use consistory_protocol_api::blocks::conflict::{Contradiction, stated, worded};
+use consistory_protocol_api::blocks::conflict::{Contradiction, Fact, stated, worded};
 use consistory_protocol_api::blocks::why::{names, node_text};
 use consistory_scene::diagram::Alert;
-use consistory_scene::{Arg, Tone, text};
+use consistory_scene::{Arg, IntoArg, Tone, text};
 
 /// The translation key of the heading that names the nodes at which a fact holds.
 const AT: &str = "transaction.conflict.at";
-/// The translation key of the outcome "committed".
 const COMMITTED: &str = "transaction.badge.committed";
-/// The translation key of the outcome "aborted".
 const ABORTED: &str = "transaction.badge.aborted";
 
 /// Describes a violation of one of the properties that all commit protocols have.
@@ -28,26 +26,17 @@ pub(crate) fn violation<P: CommitProtocol>(world: &World<P>, violation: &Violati
     // The fact that these nodes have decided on an outcome. The alert draws a line from the fact to each node's bar.
     let decided_at = |nodes, outcome| {
         let outcome_word = if outcome == TxnOutcome::Commit { COMMITTED } else { ABORTED };
-        let mut fact = worded(AT, outcome_word).with("nodes", list(nodes)).tone(outcome_tone(outcome));
-        for bar in state_keys(nodes, outcome) {
-            fact = fact.shown_by(bar);
-        }
-        fact
+        let fact = worded(AT, outcome_word).with("nodes", list(nodes)).tone(outcome_tone(outcome));
+        state_keys(nodes, outcome).fold(fact, Fact::shown_by)
     };
     match violation.property {
         ATOMICITY => {
             let (txn, committed, aborted) = checker.split_decision()?;
             let sentence = text!("transaction.diagram.split", txn = in_words(txn));
             let alert = Alert::new(sentence.with("committed", list(committed)).with("aborted", list(aborted)));
-            Some(
-                alert
-                    .marking(state_keys(committed, TxnOutcome::Commit).chain(state_keys(aborted, TxnOutcome::Abort)))
-                    .between(
-                        "transaction.conflict.split",
-                        decided_at(committed, TxnOutcome::Commit),
-                        decided_at(aborted, TxnOutcome::Abort),
-                    ),
-            )
+            let bars = state_keys(committed, TxnOutcome::Commit).chain(state_keys(aborted, TxnOutcome::Abort));
+            let (commits, aborts) = (decided_at(committed, TxnOutcome::Commit), decided_at(aborted, TxnOutcome::Abort));
+            Some(alert.marking(bars).between("transaction.conflict.split", commits, aborts))
         }
         VALIDITY => {
             let (txn, committed, without_yes_vote) = checker.invalid_commit()?;
@@ -69,11 +58,9 @@ pub(crate) fn violation<P: CommitProtocol>(world: &World<P>, violation: &Violati
             let decided = |heading, outcome: TxnOutcome| worded(heading, outcome.word()).tone(outcome_tone(outcome));
             let id = *violation.nodes.first()?;
             let alert = Alert::new(node_text(sentence, id).with("txn", in_words(txn)));
-            Some(alert.contrasting([State::Decided(earlier).key(id)]).marking([State::Decided(later).key(id)]).between(
-                "transaction.conflict.reversed",
-                decided("conflict.first", earlier),
-                decided("conflict.later", later),
-            ))
+            let alert = alert.contrasting([State::Decided(earlier).key(id)]).marking([State::Decided(later).key(id)]);
+            let (first, second) = (decided("conflict.first", earlier), decided("conflict.later", later));
+            Some(alert.between("transaction.conflict.reversed", first, second))
         }
         STRICTNESS => dirty_access(world, *violation.nodes.first()?),
         _ => None,
@@ -87,10 +74,8 @@ fn dirty_access<P: CommitProtocol>(world: &World<P>, id: ProcessId) -> Option<Al
     let undecided = store.works();
     // Check every pair of transactions for a key that the first has accessed and the second has written.
     let pairs = undecided.iter().flat_map(|accessor| undecided.iter().map(move |writer| (accessor, writer)));
+    let pairs = pairs.filter(|((txn, _), (writer, _))| txn != writer);
     let accesses = pairs.filter_map(|((txn, work), (writer, writer_work))| {
-        if txn == writer {
-            return None;
-        }
         let key = work.touched().iter().find(|key| writer_work.has_changed(**key))?;
         Some((*txn, *writer, *key))
     });
@@ -103,12 +88,8 @@ fn dirty_access<P: CommitProtocol>(world: &World<P>, id: ProcessId) -> Option<Al
     let (txn, writer, key) = accesses.max_by_key(|(txn, ..)| holds_lock(txn))?;
     let sentence = text!("transaction.diagram.dirty", client = txn.client, other = writer.client);
     // Transactions are named after their clients. If both have the same client, the writer needs another name.
-    let writer_name = if writer.client == txn.client {
-        let text = text!("transaction.diagram.other_of_client", client = txn.client);
-        Arg::Text(Box::new(text))
-    } else {
-        in_words(writer)
-    };
+    let other_of_client = || text!("transaction.diagram.other_of_client", client = txn.client).into_arg();
+    let writer_name = if writer.client == txn.client { other_of_client() } else { in_words(writer) };
     let sentence = sentence.with("txn", in_words(txn)).with("writer", writer_name);
     let chips_on_card = format!("data/{}", id.0);
     // The alert's two facts name the transactions, by repeating the sentence's arguments "writer" and "txn".

@@ -52,7 +52,6 @@ pub(crate) trait CommitDiagram: CommitView + Render {
     fn state_noted(note: &PastNote<'_>) -> Option<State>;
     /// Returns the transaction that a message is about, if any.
     fn txn_of(message: &Self::Message) -> Option<TxnId>;
-    /// Describes the kind of message that has this index.
     fn kind(index: u8) -> Option<Kind>;
     /// Names the nodes that a participant in doubt needs in order to decide. Returns `None` if the participant can
     /// reach them, and so is not blocked.
@@ -281,9 +280,4 @@ pub(crate) fn bare_label(world: &AnyWorld, name: &'static str, txn: Option<TxnId
         }
         _ => Text::plain(name),
     }
-}
-
-/// Labels the announcement of a decision.
-pub(crate) fn decision_label(outcome: TxnOutcome) -> Text {
-    Text::key(outcome.word())
 }

@@ -24,8 +24,7 @@ impl Doubt {
 
     /// Describes a wait for a decision that `node` knows.
     pub(crate) fn uninformed((node, outcome): (ProcessId, super::TxnOutcome)) -> Self {
-        let cause = text!("transaction.diagram.uninformed", node);
-        Self::transient(cause.with("outcome", Arg::Word(outcome.word())))
+        Self::transient(text!("transaction.diagram.uninformed", node, outcome))
     }
 }
 
@@ -59,14 +58,9 @@ impl<P: CommitDiagram> Focus<'_, P> {
             return diagram.toned_note(note.with("cause", Arg::Text(Box::new(cause))), tone);
         }
         // Finds a transaction that waits for a lock at a node, and the first transaction that blocks it.
-        let first_lock_wait = |(id, node)| {
-            let mut waits = P::site(node).store.waits();
-            waits.find_map(|wait| {
-                let blocker = *wait.on.first()?;
-                Some((id, wait, blocker))
-            })
-        };
-        if let Some((id, wait, blocker)) = alive(self.world).find_map(first_lock_wait) {
+        let first_lock_wait =
+            |(id, node)| P::site(node).store.waits().find_map(|wait| Some((id, *wait.on.first()?, wait)));
+        if let Some((id, blocker, wait)) = alive(self.world).find_map(first_lock_wait) {
             let note = text!("transaction.diagram.note.lock", txn = in_words(wait.txn), on = in_words(blocker));
             return diagram.note(note.with("node", Arg::Process(id)).with("key", Arg::Plain(wait.key.to_string())));
         }
@@ -82,7 +76,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
                 txn_sentence("transaction.diagram.note.crashed").with("nodes", names(self.world, &crashed))
             }
             Some(outcome) if working.is_empty() => {
-                txn_sentence("transaction.diagram.note.decided").with("outcome", Arg::Word(outcome.word()))
+                text!("transaction.diagram.note.decided", txn = in_words(txn), outcome)
             }
             _ => txn_sentence("transaction.diagram.note.working"),
         })

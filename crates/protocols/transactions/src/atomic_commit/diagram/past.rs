@@ -4,8 +4,7 @@
 //! the one that the diagram shows. A "fault" here is any change of a node's or a link's health, including a repair.
 
 use super::{CommitDiagram, Focus, Phase, State};
-use crate::atomic_commit::notes;
-use crate::atomic_commit::{MANAGER, TxnId, TxnOutcome, Vote};
+use crate::atomic_commit::{MANAGER, TxnId, TxnOutcome, Vote, notes};
 use consistory_kernel::notes::{
     CUT, CUT_ENDED, HEALED, PARTITION_ENDED, PARTITIONED, PAUSED, RESTARTED, RESUMED, is_crash,
 };
@@ -144,10 +143,9 @@ impl Past {
         }
         // The diagram starts at the client's request. If that step is unknown, it starts at the earliest examined step.
         let first_origin = request.and_then(|request| past.origins.get(&request)).or(past.origins.values().next());
-        let start = first_origin.map(|origin| origin.at).unwrap_or_default();
-        past.start = start;
+        past.start = first_origin.map(|origin| origin.at).unwrap_or_default();
         for id in nodes(cx.world) {
-            past.reconcile(focus, id, start);
+            past.reconcile(focus, id);
         }
         let blocked = past.blocked_periods(cx, focus);
         for id in nodes(cx.world) {
@@ -155,37 +153,23 @@ impl Past {
         }
         past.now.time = cx.now();
         past.remove_irrelevant_messages();
-        past.add_messages_in_flight(cx, focus, start);
+        past.add_messages_in_flight(cx, focus);
         past
     }
 
     /// Adds the messages in flight. If a message's sending step was not examined, the message is drawn from `start`.
-    fn add_messages_in_flight<P: CommitDiagram>(
-        &mut self,
-        cx: &DiagramContext<'_, P>,
-        focus: &Focus<'_, P>,
-        start: Moment,
-    ) {
+    fn add_messages_in_flight<P: CommitDiagram>(&mut self, cx: &DiagramContext<'_, P>, focus: &Focus<'_, P>) {
         for flight in cx.world.flights() {
             let kind = if let Body::Peer { kind, .. } = flight.body { P::kind(kind) } else { None };
             let mut origin =
-                self.origins.get(&flight.cause).copied().unwrap_or(Origin { at: start, ..Origin::default() });
+                self.origins.get(&flight.cause).copied().unwrap_or(Origin { at: self.start, ..Origin::default() });
             // The sending step may have been about several transactions, so the message itself takes precedence.
             if let Some(txn) = flight.body.message().and_then(|message| P::txn_of(message.get())) {
                 origin.is_followed = Some(txn) == focus.txn;
             }
             let end = Moment { time: flight.arrives_at.max(self.now.time), ..self.now };
-            let id = flight.id;
-            self.add_transfer(Transfer {
-                id,
-                kind,
-                from: flight.from,
-                to: flight.to,
-                origin,
-                end,
-                end_kind: None,
-                loss: None,
-            });
+            let (id, from, to) = (flight.id, flight.from, flight.to);
+            self.add_transfer(Transfer { id, kind, from, to, origin, end, end_kind: None, loss: None });
         }
     }
 
@@ -291,11 +275,8 @@ impl Past {
     fn add_transfer(&mut self, new: Transfer) {
         let identity = |transfer: &Transfer| (transfer.kind, transfer.from, transfer.to, transfer.origin.is_followed);
         let has_ended_earlier = |old: &Transfer| old.end_kind.is_some() && old.end.time < self.now.time;
-        let mut earlier_copies = self
-            .transfers
-            .iter()
-            .enumerate()
-            .filter(|(_, old)| identity(old) == identity(&new) && has_ended_earlier(old));
+        let is_earlier_copy = |old: &Transfer| identity(old) == identity(&new) && has_ended_earlier(old);
+        let mut earlier_copies = self.transfers.iter().enumerate().filter(|(_, old)| is_earlier_copy(old));
         // The new message replaces the first copy of an inquiry, or the second copy of any other message.
         let is_inquiry = new.is_in(Phase::Inquiry);
         let replaced = if is_inquiry { earlier_copies.next() } else { earlier_copies.nth(1) };
@@ -310,12 +291,8 @@ impl Past {
     fn remove_irrelevant_messages(&mut self) {
         // The messages of one broadcast have the same sender and were sent at the same moment.
         let broadcast = |transfer: &Transfer| (transfer.from, transfer.origin.at);
-        let delivered: Vec<_> = self
-            .transfers
-            .iter()
-            .filter(|transfer| transfer.end_kind == Some(StepKind::Deliver))
-            .map(broadcast)
-            .collect();
+        let delivered = self.transfers.iter().filter(|transfer| transfer.end_kind == Some(StepKind::Deliver));
+        let delivered: Vec<_> = delivered.map(broadcast).collect();
         let is_lost_part_of_broadcast = |transfer: &Transfer| {
             transfer.to == MANAGER
                 && transfer.end_kind == Some(StepKind::Lose)
@@ -332,7 +309,7 @@ impl Past {
 
     /// Makes a node's last recorded state agree with its actual state. The two can differ if no note has reported the
     /// actual state, or if that state began before `start`.
-    fn reconcile<P: CommitDiagram>(&mut self, focus: &Focus<'_, P>, id: ProcessId, start: Moment) {
+    fn reconcile<P: CommitDiagram>(&mut self, focus: &Focus<'_, P>, id: ProcessId) {
         let actual = if focus.world.node(id).is_some() { focus.state(id) } else { Some(State::Crashed) };
         if actual.is_none() || self.state(id) == Some(State::Paused) {
             return;
@@ -342,7 +319,7 @@ impl Past {
         let at = match (self.changes_of(id).last(), receipt) {
             (Some(last), Some(receipt)) => receipt.end.max(last.at),
             (Some(last), None) => last.at,
-            (None, _) => start,
+            (None, _) => self.start,
         };
         self.enter(id, at, actual);
     }
@@ -439,12 +416,8 @@ fn lasting_faults<'a, P: CommitDiagram>(
     partitions: &[PastPartition],
     until: StepId,
 ) -> Vec<PastStep<'a>> {
-    let begins_lasting_partition = |step: StepId| {
-        partitions.iter().any(|partition| {
-            let (start, _) = partition.start;
-            start == step && partition.end.is_none_or(|(end, _)| end > until)
-        })
-    };
+    let lasts = |partition: &&PastPartition| partition.end.is_none_or(|(end, _)| end > until);
+    let begins_lasting_partition = |step| partitions.iter().filter(lasts).any(|partition| partition.start.0 == step);
     let mut lasting = Vec::new();
     // The steps are visited from the latest, and only a node's latest change of status counts.
     let mut checked_nodes = NodeSet::EMPTY;
@@ -462,8 +435,7 @@ fn lasting_faults<'a, P: CommitDiagram>(
     lasting
 }
 
-/// Returns the decision that a note reports.
 pub(crate) fn decision_in(note: &PastNote<'_>) -> Option<State> {
-    let is_noted = |outcome: &TxnOutcome| note.fact("outcome") == Some(Fact::Word(outcome.word()));
+    let is_noted = |outcome: &TxnOutcome| note.fact("outcome") == Some(outcome.fact());
     [TxnOutcome::Commit, TxnOutcome::Abort].into_iter().find(is_noted).map(State::Decided)
 }

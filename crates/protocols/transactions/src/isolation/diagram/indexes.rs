@@ -95,8 +95,7 @@ impl State<'_> {
                 lane.hold(match &lock.resource {
                     Resource::Gap(low, high) => IndexMark::gap(place(low), place(high), title),
                     resource => {
-                        let is_shared = matches!(resource, Resource::Row(_, Mode::Shared));
-                        let is_exclusive = !is_shared;
+                        let is_exclusive = !matches!(resource, Resource::Row(_, Mode::Shared));
                         IndexMark::entry(place(resource.key()), is_exclusive, title)
                     }
                 });

@@ -8,12 +8,12 @@ mod indexes;
 mod schedule;
 mod versions;
 
-use super::catalog::Catalog;
+use super::catalog::{ALL_COLUMNS, Catalog};
 use super::language::Mode;
 use super::locks::{Lock, Resource};
 use super::properties::Evidence;
 use super::view::row_text;
-use super::why::{key_arg, summary, txn_text};
+use super::why::{key_arg, summary};
 use super::{DATABASE, Isolation, TxnId, properties};
 use consistory_kernel::{Violation, World};
 use consistory_protocol_api::blocks::conflict::{Contradiction, fact};
@@ -99,9 +99,7 @@ pub(super) fn violation(world: &World<Isolation>, violation: &Violation) -> Opti
     };
     let Evidence { txn, key, values } = world.monitor().evidence.0.get(&violation.property)?;
     let catalog = &world.disk(DATABASE)?.catalog(world.config());
-    // `row_text` takes the columns to show as a bit mask.
-    let all_columns = u128::MAX;
-    let [old, new] = values.each_ref().map(|row| Arg::Plain(row_text(catalog, key, row.as_ref(), all_columns)));
+    let [old, new] = values.each_ref().map(|row| Arg::Plain(row_text(catalog, key, row.as_ref(), ALL_COLUMNS)));
     let sentence = text!(sentence, txn = session(world, *txn), key = key_arg(catalog, key), name = name(*txn));
     // The schedule shows each statement's result. Find the diagram keys of the results that show the two values.
     let [old_result, new_result] = values.each_ref().map(|row| schedule::result_key(world, key, row.as_ref()));
@@ -134,14 +132,11 @@ fn session(world: &World<Isolation>, txn: TxnId) -> Text {
 
 pub(super) fn lock_text(catalog: &Catalog, Lock { owner, resource }: &Lock) -> Text {
     match resource {
-        Resource::Row(key, Mode::Shared) => {
-            txn_text("isolation.diagram.shared", *owner).with("key", key_arg(catalog, key))
-        }
+        Resource::Row(key, Mode::Shared) => text!("isolation.diagram.shared", txn = owner, key = key_arg(catalog, key)),
         Resource::Gap(low, high) => {
-            let [low, high] = [low, high].map(|end| Arg::Plain(catalog.value_of(end)));
-            txn_text("isolation.diagram.gap", *owner).with("low", low).with("high", high)
+            text!("isolation.diagram.gap", txn = owner, low = catalog.value_of(low), high = catalog.value_of(high))
         }
-        other => txn_text("isolation.diagram.exclusive", *owner).with("key", key_arg(catalog, other.key())),
+        other => text!("isolation.diagram.exclusive", txn = owner, key = key_arg(catalog, other.key())),
     }
 }
 

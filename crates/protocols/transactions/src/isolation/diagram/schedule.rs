@@ -23,7 +23,6 @@ use crate::isolation::terminals::{Finding, Line, StatementOutcome, Status, Termi
 use crate::isolation::why::txn_text;
 use crate::isolation::{DATABASE, Isolation, TxnId, properties};
 use consistory_kernel::{ChoiceEnum, ProcessId, World};
-use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::cards::count_badge;
 use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::diagram::DiagramContext;
@@ -42,7 +41,7 @@ const PENDING_LENGTH: usize = 18;
 const LINES_MIN: usize = 8;
 
 pub(super) fn schedule(cx: &DiagramContext<'_, Isolation>) -> Schedule {
-    let terminals = terminals_of(cx.world);
+    let terminals = Terminals::of(cx.world);
     let clients: Vec<ProcessId> = cx.clients().take(COLUMNS_MAX).collect();
     let lines: Vec<&Line> = terminals.lines.iter().filter(|line| clients.contains(&line.client)).collect();
     let schema = console::schema(cx.world);
@@ -59,7 +58,7 @@ pub(super) fn schedule(cx: &DiagramContext<'_, Isolation>) -> Schedule {
     }
     drawn.extend(clients.iter().flat_map(|client| connection_lines(cx, *client, &lines)));
     // The schedule has room for the most lines that the run will ever have, so that its size stays constant.
-    let most_lines = terminals_of(cx.end()).longest;
+    let most_lines = Terminals::of(cx.end()).longest;
     // One more line is reserved for the name of an anomaly.
     let mut schedule = Schedule::new(most_lines.max(LINES_MIN) + 1, drawn);
     for client in clients {
@@ -77,16 +76,10 @@ pub(super) fn schedule(cx: &DiagramContext<'_, Isolation>) -> Schedule {
     schedule
 }
 
-/// Returns the monitor's record of the clients' statements.
-fn terminals_of(world: &World<Isolation>) -> &Terminals {
-    let Unhashed(terminals) = &world.monitor().terminals;
-    terminals
-}
-
 /// Adds the arrows between statements. They show the current waits or conflicts or, if there are none, the last cycle.
 /// Further arrows lead from a write to a read that missed it, or to an error that it caused.
 fn add_arrows(schedule: &mut Schedule, world: &World<Isolation>, lines: &[&Line]) {
-    let terminals = terminals_of(world);
+    let terminals = Terminals::of(world);
     let current = current_edges(world);
     let edges = if current.is_empty() { &terminals.edges } else { &current };
     // The edges of a past deadlock refer to the locks at that time.
@@ -118,13 +111,10 @@ fn add_arrows(schedule: &mut Schedule, world: &World<Isolation>, lines: &[&Line]
 /// Returns the diagram key of the last result that shows the row `key` with this value. A `value` of `None` asks for a
 /// result that lacks the row.
 pub(super) fn result_key(world: &World<Isolation>, key: &Key, value: Option<&Row>) -> Option<String> {
-    terminals_of(world).lines.iter().rev().find_map(|line| {
+    Terminals::of(world).lines.iter().rev().find_map(|line| {
         let rows = &line.summary()?.rows;
         let position = rows.iter().position(|(row_key, _)| row_key == key);
-        let returned_row = position.map(|index| {
-            let (_, row) = &rows[index];
-            row
-        });
+        let returned_row = position.map(|index| &rows[index].1);
         let shows_value = covers(line, key) && returned_row == value;
         // If the result lacks the row, refer to the result's first chip.
         let chip_index = position.unwrap_or(0);
@@ -142,13 +132,12 @@ fn numbered_result(line: &Line, index: usize) -> Option<String> {
 fn connection_lines(cx: &DiagramContext<'_, Isolation>, client: ProcessId, lines: &[&Line]) -> Vec<ScheduleLine> {
     let world = cx.world;
     let last_outcome = lines.iter().rfind(|line| line.client == client).map(|line| &line.outcome);
-    let status = terminals_of(world).clients.get(&client).map(|terminal| terminal.status.clone());
+    let status = Terminals::of(world).clients.get(&client).map(|terminal| terminal.status.clone());
     let mut drawn = Vec::new();
     let is_error_shown = matches!(last_outcome, Some(StatementOutcome::Error(_)));
     let is_disconnected = status == Some(Status::Aborted(Some(Error::Disconnected))) && !is_error_shown;
     if is_disconnected {
-        let [error_name, _cause] = Error::Disconnected.translation_keys();
-        drawn.push(ScheduleLine::error(Some(client), Text::key(error_name)));
+        drawn.push(ScheduleLine::error(Some(client), Text::key(Error::Disconnected.name())));
     }
     let is_cut_off = world.node(DATABASE).is_none() || !world.network().can_reach(client, DATABASE);
     let latest = cx.operations().find(|operation| operation.client == client);
@@ -185,9 +174,8 @@ fn write_causing_error(earlier: &[&Line], line: &Line) -> Option<usize> {
 fn write_missed_by_last_read(lines: &[&Line]) -> Option<(usize, Chip)> {
     let read = lines.last().filter(|line| matches!(line.statement, Statement::Query(_)))?;
     let unseen = read.summary()?.unseen.as_ref()?;
-    let write = lines
-        .iter()
-        .rposition(|line| line.txn == unseen.newer.writer && is_write(line) && covers(line, &unseen.key))?;
+    let wrote_unseen = |line: &&Line| line.txn == unseen.newer.writer && is_write(line) && covers(line, &unseen.key);
+    let write = lines.iter().rposition(wrote_unseen)?;
     let reason =
         if unseen.newer.commit.is_some() { "isolation.diagram.unseen" } else { "isolation.diagram.uncommitted" };
     Some((write, Chip::from(txn_text(reason, read.txn)).strong()))
@@ -210,17 +198,13 @@ fn draw_line(world: &World<Isolation>, line: &Line, schema: &Schema) -> Schedule
     let status = |key, tone| vec![Chip::from(Text::key(key)).tone(tone).strong()];
     let results = match &line.outcome {
         StatementOutcome::Error(error) => {
-            let [error_name, _cause] = error.translation_keys();
-            let mut error_line = ScheduleLine::error(Some(line.client), Text::key(error_name));
+            let error_line = ScheduleLine::error(Some(line.client), Text::key(error.name()));
             let Some(message) = error.message(world.config().engine, &line.statement) else { return error_line };
             // The message spans all columns, so with more than two clients it must name its transaction.
-            let is_ambiguous = terminals_of(world).clients.len() > 2;
+            let is_ambiguous = Terminals::of(world).clients.len() > 2;
             let message = if is_ambiguous { format!("{}: {message}", name(line.txn)) } else { message };
             // The line shows the first of these texts that fits, and otherwise only the error's name.
-            for text in abridgements(message) {
-                error_line = error_line.preferring(text);
-            }
-            return error_line;
+            return abridgements(message).into_iter().fold(error_line, ScheduleLine::preferring);
         }
         StatementOutcome::Waits => status("isolation.diagram.waiting", tone(line.txn)),
         StatementOutcome::Waited => status("isolation.diagram.waited", Tone::Muted),
@@ -245,7 +229,7 @@ fn draw_line(world: &World<Isolation>, line: &Line, schema: &Schema) -> Schedule
     let text = portable_sql(&line.statement, schema, has_created_rows);
     let drawn = |text| ScheduleLine::new(line.client, line.number, Text::plain(text), results);
     // A run that was written in SQL always shows SQL. Other runs show short statements, and SQL only if it fits.
-    let is_sql_run = terminals_of(world).has_sql;
+    let is_sql_run = Terminals::of(world).has_sql;
     if is_sql_run {
         return drawn(text.replace("TRANSACTION ISOLATION LEVEL", "…")).small();
     }
@@ -319,11 +303,8 @@ fn waiter_and_blocker(lines: &[&Line], edge: &Edge, locks: Option<&Locks>) -> Op
     let last_unfinished = |txn: TxnId| lines.iter().rposition(|line| line.txn == txn && is_unfinished(line));
     let waiter = last_unfinished(edge.from).filter(|waiter| matches!(lines[*waiter].statement, Statement::Query(_)))?;
     let holder = match locks.obstacles(request).into_iter().find(|held| held.lock.owner == edge.to) {
-        Some(held) => {
-            // The database numbers the statements as it receives them. A lock records the number of its statement.
-            let Unhashed(locking_statement) = held.statement;
-            lines.iter().rposition(|line| line.received == locking_statement && line.number.is_some())
-        }
+        // The database numbers the statements as it receives them. A lock records the number of its statement.
+        Some(held) => lines.iter().rposition(|line| line.received == held.statement.0 && line.number.is_some()),
         // The blocking lock has only been requested, so its statement is waiting too.
         None => last_unfinished(edge.to),
     };
@@ -375,9 +356,7 @@ fn is_about(line: &Line, key: &Key) -> bool {
     if matches!(prepared.action, Action::Insert(_)) {
         if is_sql {
             // Until an SQL insertion has a result, it may concern any row of its table.
-            let primary_index = prepared.table.key().id;
-            let is_same_table = key.index == primary_index;
-            return has_row.unwrap_or(is_same_table);
+            return has_row.unwrap_or(key.index == prepared.table.key().id);
         }
         // A short statement lists the keys that it inserts. Each of these keys consists of a single value.
         return line.statement.inserts().iter().any(|insert| *key.values == [insert.key.clone()]);
@@ -399,11 +378,8 @@ fn label(edge: &Edge) -> Chip {
         Dependency::ReadWrite | Dependency::Phantom => ("isolation.diagram.read_write", edge.from, "rw"),
         Dependency::Waits => {
             let holder = txn_text("isolation.diagram.locked", edge.to);
-            return Chip::from(
-                txn_text("isolation.diagram.waits", edge.to).with("waiter", Arg::Plain(name(edge.from))),
-            )
-            .or_shorter(holder)
-            .strong();
+            let waits = text!("isolation.diagram.waits", txn = edge.to, waiter = name(edge.from));
+            return Chip::from(waits).or_shorter(holder).strong();
         }
     };
     Chip::from(txn_text(key, txn)).or_shorter(Text::plain(kind)).strong()

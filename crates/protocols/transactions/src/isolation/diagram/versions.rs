@@ -27,8 +27,7 @@ use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::blocks::why::{comma_list, number};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_scene::diagram::{Arrow, Block, Chip, Chips, IndexLane, IndexLine, Label, Stroke};
-use consistory_scene::sort;
-use consistory_scene::{Text, Tone, text};
+use consistory_scene::{Text, Tone, sort, text};
 use core::cmp::Reverse;
 
 /// The number of rows and indexes that the card shows, in total.
@@ -60,7 +59,6 @@ enum Indexes {
     Hidden,
 }
 
-/// The rows on the card.
 struct Rows {
     keys: Vec<Key>,
     /// A block for each key, followed by any blank rows.
@@ -74,7 +72,6 @@ impl Rows {
     }
 }
 
-/// The indexes on the card.
 struct IndexLines {
     all: Vec<Block>,
     /// The index to show if there is room for only one.

@@ -124,7 +124,7 @@ impl Database {
     fn consistent_read(&mut self, cx: &mut Cx<'_>, execution: &mut Execution) -> Result<(), Stop> {
         let view = self.snapshot(cx, execution.txn);
         let prepared = execution.prepared.clone();
-        let index = &prepared.table.indexes[prepared.plan.index.position];
+        let index = prepared.index();
         let mut entries = Vec::new();
         for key in prepared.filter.ranges.iter().flat_map(|range| self.store.keys(range)) {
             let is_dirty_secondary_read = view.is_dirty && !index.id.is_primary();
@@ -156,7 +156,7 @@ impl Database {
     /// out of date. A covering read uses only the index, so it then returns the old version. Any other read misses the
     /// row.
     fn indexed_version(&self, prepared: &Prepared, key: &Key) -> Option<&Version> {
-        let index = &prepared.table.indexes[prepared.plan.index.position];
+        let index = prepared.index();
         let has_entry =
             |version: &&Version| version.row.as_ref().is_some_and(|row| self.store.is_live(&index.entry(key, row)));
         let latest = self.store.latest(key)?;

@@ -92,7 +92,7 @@ impl Database {
     pub(super) fn locking_scan(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, mode: Mode) -> Result<(), Stop> {
         let prepared = execution.prepared.clone();
         let table = &prepared.table;
-        let index = &table.indexes[prepared.plan.index.position];
+        let index = prepared.index();
         self.lock_table(execution.txn, index.id, mode);
         let assigned: Vec<usize> = prepared.action.assignments().iter().map(|assignment| assignment.column).collect();
         let needs_sort = !prepared.plan.is_ordered;
@@ -328,27 +328,18 @@ impl Database {
                 return Ok(());
             }
             // Continue below the range. If the statement has waited for an entry there, resume at that entry.
-            let end = match waited_at {
-                Some(key) => key.after().min(range.start.clone()),
-                None => range.start.clone(),
-            };
+            let end = waited_at.map_or_else(|| range.start.clone(), |key| key.after().min(range.start.clone()));
             return self.lock_beyond(cx, execution, scan, &Range { end, ..Range::all(index.id) });
         }
         // Continue above the range. If the statement has waited for an entry there, resume at that entry.
-        let start = match waited_at {
-            Some(key) => key.max(&range.end).clone(),
-            None => range.end.clone(),
-        };
+        let start = waited_at.map_or(&range.end, |key| key.max(&range.end)).clone();
         let next = self.entry_from(&start);
         // `InnoDB` itself recognises where an equality search ends. At repeatable read and above, it also recognises
         // where a range of the primary index ends. In all other cases, the server must see an entry beyond the range.
         let innodb_detects_end = range.point().is_some() || (index.id.is_primary() && is_repeatable);
         if !innodb_detects_end {
-            return if scan.is_semi_consistent() {
-                Ok(())
-            } else {
-                self.lock_beyond(cx, execution, scan, &Range { start, ..Range::all(index.id) })
-            };
+            let beyond = Range { start, ..Range::all(index.id) };
+            return if scan.is_semi_consistent() { Ok(()) } else { self.lock_beyond(cx, execution, scan, &beyond) };
         }
         // A range that ends exactly at an existing row needs no lock on the gap after that row. If the row is the last
         // in the index, however, every scan except a unique search still locks the gap.

@@ -79,8 +79,7 @@ impl Database {
         self.transaction(request.owner).checks_duplicates = true;
         self.lock_and_keep(cx, request)?;
         if self.store.is_live(request.key) {
-            let existing_key = request.key;
-            return Err(Self::duplicate(&execution.prepared.table, request.key, existing_key));
+            return Err(Self::duplicate(&execution.prepared.table, request.key, request.key));
         }
         Ok(())
     }

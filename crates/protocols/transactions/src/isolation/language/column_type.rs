@@ -63,10 +63,7 @@ impl ColumnType {
 
     /// Parses the word that `Display` writes.
     pub fn parse(word: &str) -> Option<Self> {
-        let (base_name, is_unsigned) = match word.strip_suffix("-unsigned") {
-            Some(base_name) => (base_name, true),
-            None => (word, false),
-        };
+        let (base_name, is_unsigned) = word.strip_suffix("-unsigned").map_or((word, false), |base| (base, true));
         if let Some(&(_, bits)) = INTEGERS.iter().find(|(name, _)| *name == base_name) {
             return Some(Self(Kind::Integer { bits, is_unsigned }));
         }

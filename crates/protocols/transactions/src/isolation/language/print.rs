@@ -190,10 +190,7 @@ impl Expression {
             Self::In(operand, items) => format!("{} {} ({})", first_operand(operand), keyword("in"), list(items)),
             // Digests hash the text of a `CHECK` constraint, so the test of the range must leave no trace.
             Self::Call(Function::Within(_), arguments) => list(arguments),
-            Self::Call(function, arguments) => {
-                let name = name_in(&Function::NAMES, function);
-                format!("{name}({})", list(arguments))
-            }
+            Self::Call(function, arguments) => format!("{}({})", name_in(&Function::NAMES, function), list(arguments)),
         }
     }
 }

@@ -62,6 +62,11 @@ impl<'a> Reader<'a> {
         true
     }
 
+    /// Consumes the tokens of the first alternative that comes next, and returns its meaning.
+    pub(super) fn one_of<T: Clone>(&mut self, alternatives: &[(&str, T)]) -> Option<T> {
+        alternatives.iter().find(|(tokens, _)| self.skip(tokens)).map(|(_, meaning)| meaning.clone())
+    }
+
     /// Consumes `tokens`, or returns `None` if they do not come next.
     pub(super) fn expect(&mut self, tokens: &str) -> Option<()> {
         self.skip(tokens).then_some(())
@@ -220,7 +225,7 @@ impl<'a> Reader<'a> {
 
     fn sql_operand(&mut self) -> Option<Expression> {
         let constants = [("null", Value::Null), ("true", Value::Boolean(true)), ("false", Value::Boolean(false))];
-        if let Some((_, value)) = constants.into_iter().find(|(word, _)| self.skip(word)) {
+        if let Some(value) = self.one_of(&constants) {
             Some(Expression::Literal(value))
         } else if let Some((_, function)) = Function::NAMES.into_iter().find(|(name, _)| self.skip_function_name(name))
         {

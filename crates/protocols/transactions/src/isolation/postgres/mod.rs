@@ -66,10 +66,7 @@ impl Database {
     /// until the first of these transactions ends.
     fn wait_for_row(&self, owner: TxnId, key: &Key, mode: Mode) -> Result<(), Stop> {
         match self.locks.blockers(&Lock::row(owner, key, mode)).first() {
-            Some(holder) => {
-                let end_of_holder = Resource::End(*holder, key.clone());
-                Err(Stop::Wait(Lock { owner, resource: end_of_holder }))
-            }
+            Some(holder) => Err(Stop::Wait(Lock { owner, resource: Resource::End(*holder, key.clone()) })),
             None => Ok(()),
         }
     }

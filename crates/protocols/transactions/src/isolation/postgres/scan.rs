@@ -26,15 +26,10 @@ fn histories_in(chain: &[Version]) -> impl Iterator<Item = &[Version]> {
 
 /// Returns whether a version's entry in the scanned index is within the scanned ranges.
 fn is_scanned(prepared: &Prepared, key: &Key, version: &Version) -> bool {
-    let index = &prepared.table.indexes[prepared.plan.index.position];
+    let index = prepared.index();
     let entry =
         if index.id.is_primary() { Some(key.clone()) } else { version.row.as_ref().map(|row| index.entry(key, row)) };
     entry.is_some_and(|entry| prepared.plan.ranges.iter().any(|range| range.contains(&entry)))
-}
-
-/// If a version is the deletion by which an update has changed the row's key, returns the row's new key.
-fn moved_to(version: &Version) -> Option<&Key> {
-    version.moved_to.0.as_ref()
 }
 
 impl Database {
@@ -44,9 +39,7 @@ impl Database {
         // Statements are numbered in the order in which the server receives them.
         let statement_number = self.received.0;
         self.conflicts.lock_plan(cx, execution.txn, &prepared, statement_number);
-        let assigned: Vec<usize> = prepared.action.assignments().iter().map(|assignment| assignment.column).collect();
-        // `bits` turns a list of columns into a bit mask.
-        let updates_key = (bits(&assigned) & bits(&prepared.table.key().columns)) != 0;
+        let updates_key = (prepared.assigned() & bits(&prepared.table.key().columns)) != 0;
         // A simple scan of the primary index visits one key at a time, in key order. Any other scan first finds all its
         // rows.
         let is_in_key_order = !cx.config().server_details
@@ -76,10 +69,7 @@ impl Database {
         let after_last_key = execution.cursor.done.as_ref().map(Key::after);
         let next = execution.prepared.plan.ranges.iter().find_map(|range| {
             // Skip the part of the range that has already been scanned.
-            let start = match &after_last_key {
-                Some(position) if *position > range.start => position,
-                _ => &range.start,
-            };
+            let start = after_last_key.as_ref().filter(|position| **position > range.start).unwrap_or(&range.start);
             self.store.keys(&Range { start: start.clone(), end: range.end.clone() }).next()
         });
         execution.cursor.has_ended = next.is_none();
@@ -123,11 +113,8 @@ impl Database {
                     visible.is_some() && Self::is_selected(cx, execution, version.row.as_ref())?
                 };
                 if is_found {
-                    execution.found.push_back(Found {
-                        key: key.clone(),
-                        version: version.clone(),
-                        is_recorded: !is_lazy,
-                    });
+                    let version = version.clone();
+                    execution.found.push_back(Found { key: key.clone(), version, is_recorded: !is_lazy });
                 }
             }
         }
@@ -277,7 +264,7 @@ impl Database {
         if let Some(newer) = newer {
             trace!(cx, "pg-first-updater");
             let successor = &later_versions[0];
-            let is_deleted = successor.row.is_none() && moved_to(successor).is_none();
+            let is_deleted = successor.row.is_none() && successor.moved_to.0.is_none();
             let is_write = !execution.prepared.action.is_read();
             self.allow_newer(cx, execution, key, newer)
                 .map_err(|error| if is_deleted && is_write { Error::ConcurrentDelete } else { error })?;

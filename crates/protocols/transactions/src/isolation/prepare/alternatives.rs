@@ -83,8 +83,7 @@ impl Choice<'_> {
     }
 
     fn is_single_lookup(&self) -> bool {
-        let Prepared { plan, table, .. } = self.prepared;
-        plan.merit(self.prepared, &table.indexes[plan.index.position], self.config).is_single_lookup
+        self.prepared.plan.merit(self.prepared, self.prepared.index(), self.config).is_single_lookup
     }
 
     /// A sequential scan locks the same rows in the same order, but its predicate lock covers the table. It is chosen

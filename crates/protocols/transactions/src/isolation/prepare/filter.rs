@@ -238,11 +238,7 @@ impl Column<'_> {
                 return Some(if can_be_null { vec![point(&Value::Null)] } else { Vec::new() });
             }
             Expression::In(operand, list) if **operand == this_column => {
-                let mut points = Vec::new();
-                for item in list {
-                    points.push(point(&item.constant()?));
-                }
-                points
+                list.iter().map(|item| Some(point(&item.constant()?))).collect::<Option<_>>()?
             }
             _ => {
                 let (_, operator, value) = comparison(condition).filter(|(column, ..)| *column == self.position)?;

@@ -17,7 +17,7 @@ pub(super) use plan::Plan;
 pub(super) use resolver::Resolver;
 pub use tables::{Refusal, Tables};
 
-use super::catalog::{Catalog, Table, bits, has_bit};
+use super::catalog::{Catalog, Index, Table, bits, has_bit};
 use super::error::Error;
 use super::language::{Aggregate, Expression, Locking, Mode, Name, Order, Output, Statement, Value};
 use super::positions::Positions;
@@ -157,13 +157,18 @@ impl Prepared {
         let order = vec![Order { value: Expression::Field(column), is_descending }];
         let mut extreme = Self { order, limit: Some(1), ..self.clone() };
         extreme.plan = Plan::choose(&extreme, hint, config).ok()?;
-        let columns = &self.table.indexes[extreme.plan.index.position].columns;
+        let columns = &extreme.index().columns;
         let position = columns.iter().position(|indexed| *indexed == column)?;
         // The first scanned entry is the result only if the condition cannot reject that entry. So the condition may
         // contain only bounds, on the aggregated column or on the columns before it in the index.
         let leading_columns = bits(&columns[..=position]);
         let is_first_entry_the_result = extreme.plan.is_ordered && self.filter.only_bounds(leading_columns);
         is_first_entry_the_result.then_some(extreme)
+    }
+
+    /// Returns the index that the plan scans.
+    pub(super) fn index(&self) -> &Index {
+        &self.table.indexes[self.plan.index.position]
     }
 
     /// Returns whether the statement reads only one index entry, for `min` or `max`.
@@ -179,17 +184,8 @@ impl Prepared {
 
     /// Creates a statement without an order and outputs, whose plan is still to be chosen.
     fn unplanned(table: &Rc<Table>, action: Action, filter: Filter) -> Self {
-        let plan = Plan::whole(table.key().id);
-        Self {
-            table: table.clone(),
-            action,
-            filter,
-            order: Vec::new(),
-            limit: None,
-            offset: 0,
-            outputs: Vec::new(),
-            plan,
-        }
+        let (table, plan) = (table.clone(), Plan::whole(table.key().id));
+        Self { table, action, filter, order: Vec::new(), limit: None, offset: 0, outputs: Vec::new(), plan }
     }
 
     /// Returns the expressions of the select list and of `ORDER BY`.
@@ -213,14 +209,16 @@ impl Prepared {
         all.fold(0, |columns, expression| columns | expression.column_mask())
     }
 
+    /// Returns the columns that the statement assigns in an existing row, as a set of bits.
+    pub(super) fn assigned(&self) -> u128 {
+        self.action.assignments().iter().fold(0, |columns, assignment| columns | (1 << assignment.column))
+    }
+
     /// Returns the columns that the statement overwrites blindly, as a set of bits. An assignment is blind if it does
     /// not use the column's old value: `n = 5` is blind, and `n = n + 1` is not.
     pub(super) fn overwritten(&self) -> u128 {
-        let blind = self
-            .action
-            .assignments()
-            .iter()
-            .filter(|assignment| !has_bit(assignment.value.column_mask(), assignment.column));
+        let assignments = self.action.assignments().iter();
+        let blind = assignments.filter(|assignment| !has_bit(assignment.value.column_mask(), assignment.column));
         blind.fold(0, |columns, assignment| columns | (1 << assignment.column))
     }
 

@@ -152,12 +152,7 @@ impl Plan {
         let ordering_columns: &[usize] = if ignores_index_order { &[] } else { &columns };
         let direction = direction(prepared, ordering_columns);
         let is_descending = direction == Some(Direction::Descending);
-        let has_all_used_columns = || {
-            // These sets of columns are bit masks.
-            let used_columns = prepared.column_mask();
-            let missing_columns = used_columns & !bits(&columns);
-            missing_columns == 0
-        };
+        let may_cover = config.has_innodb_details() && !index.id.is_primary() && prepared.action.is_read();
         if is_descending {
             ranges.reverse();
         }
@@ -166,10 +161,7 @@ impl Plan {
             ranges,
             is_ordered: direction.is_some(),
             is_descending,
-            is_covering: config.has_innodb_details()
-                && !index.id.is_primary()
-                && prepared.action.is_read()
-                && has_all_used_columns(),
+            is_covering: may_cover && (prepared.column_mask() & !bits(&columns)) == 0,
             follows_index: false,
             has_nulls_last: config.engine == Engine::Postgres,
         }

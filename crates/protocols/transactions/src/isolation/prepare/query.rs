@@ -32,17 +32,12 @@ pub(super) fn prepare(query: &Query, table: &Rc<Table>, engine: Engine, clock: u
     for term in order {
         prepared.order.push(Order { value: resolver.value(&term.value)?, ..*term });
     }
+    let outputs = &mut prepared.outputs;
     for output in &query.outputs {
         match output {
-            Output::All => {
-                prepared
-                    .outputs
-                    .extend((0..table.columns().len()).map(|field| Output::Value(Expression::Field(field))));
-            }
-            Output::Value(value) => prepared.outputs.push(Output::Value(resolver.value(value)?)),
-            Output::Aggregate(function, value) => {
-                prepared.outputs.push(Output::Aggregate(*function, resolver.value(value)?));
-            }
+            Output::All => outputs.extend((0..table.columns().len()).map(Expression::Field).map(Output::Value)),
+            Output::Value(value) => outputs.push(Output::Value(resolver.value(value)?)),
+            Output::Aggregate(function, value) => outputs.push(Output::Aggregate(*function, resolver.value(value)?)),
         }
     }
     let is_aggregate = prepared.outputs.iter().any(|output| matches!(output, Output::Aggregate(..)));
@@ -96,22 +91,16 @@ fn new_rows(insertion: &Insertion, table: &Table, resolver: &Resolver<'_>, engin
     let has_target = target_columns != 0;
     // The arbiters are the unique indexes whose duplicates the statement resolves instead of failing.
     let is_arbiter = |index: &&Index| index.is_unique && (!has_target || bits(&index.columns) == target_columns);
-    let arbiters: Vec<usize> = if resolution == Resolution::Fail {
-        Vec::new()
-    } else {
-        table.indexes.iter().filter(is_arbiter).map(|index| index.id.position).collect()
-    };
+    let candidates = if resolution == Resolution::Fail { &[] } else { &table.indexes[..] };
+    let arbiters: Vec<usize> = candidates.iter().filter(is_arbiter).map(|index| index.id.position).collect();
     if has_target && arbiters.is_empty() {
         return Err(Error::refused(format!("ON CONFLICT ({})", target.join(", "))));
     }
     let listed_columns = table.positions(&insertion.columns)?;
     let values_resolver = resolver.with_rows(VisibleRows::None);
     let row = |values: &Vec<Expression>| new_row(&listed_columns, values, table, &values_resolver, engine);
-    Ok(NewRows {
-        rows: insertion.rows.iter().map(row).collect::<Result<_, _>>()?,
-        resolution,
-        arbiters: Positions(arbiters),
-    })
+    let rows = insertion.rows.iter().map(row).collect::<Result<_, _>>()?;
+    Ok(NewRows { rows, resolution, arbiters: Positions(arbiters) })
 }
 
 /// Returns the expression for each column of a new row, or `None` for a generated id.
@@ -158,8 +147,7 @@ fn new_row(
         let has_value = given.is_some() || column.default.is_some() || column.generation.is_some();
         if engine == Engine::MySql && column.is_required && !has_value {
             // The error always names the statement's first row.
-            let row_number = 1;
-            return Err(Error::Null { place: table.place(position, row_number), is_omitted: true });
+            return Err(Error::Null { place: table.place(position, 1), is_omitted: true });
         }
         row.push(resolver.assigned(position, given.unwrap_or(&Expression::Default))?);
     }

@@ -226,8 +226,7 @@ impl<'a> Resolver<'a> {
                 let columns = self.table.columns();
                 // In an upsert, each column has two fields: one in the existing row, and one in the proposed row.
                 let column = field % columns.len();
-                let ColumnType(kind) = columns[column].column_type;
-                !matches!(kind, Kind::Integer { .. })
+                !matches!(columns[column].column_type.0, Kind::Integer { .. })
             }
             Expression::Literal(Value::Decimal(_)) => true,
             _ => false,

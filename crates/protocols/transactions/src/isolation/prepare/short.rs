@@ -35,11 +35,8 @@ fn prepare_scan(scan: &Scan, table: &Rc<Table>, columns: [usize; 2], engine: Eng
         (_, Some(new_value)) => {
             // The statement must fail if the new value is a text. The column alone would convert a text such as '5' to
             // a number. So assign `new_value + 0`, which fails for a text.
-            let sum = Expression::binary(
-                with_table_positions(&new_value),
-                Operator::Add,
-                Expression::Literal(Value::Integer(0)),
-            );
+            let zero = Expression::Literal(Value::Integer(0));
+            let sum = Expression::binary(with_table_positions(&new_value), Operator::Add, zero);
             // In `MySQL`, arithmetic on an unsigned column fails if its result is negative.
             // `column_mask` is a bit mask of the columns that the expression uses.
             let is_unsigned = engine == Engine::MySql
@@ -61,8 +58,7 @@ fn prepare_scan(scan: &Scan, table: &Rc<Table>, columns: [usize; 2], engine: Eng
     let default_output = if names_one_row { short::Output::Values } else { short::Output::Rows };
     let field = |column| Output::Value(Expression::Field(column));
     if prepared.action.is_read() {
-        let requested_output = scan.output.0;
-        prepared.outputs = match requested_output.unwrap_or(default_output) {
+        prepared.outputs = match scan.output.0.unwrap_or(default_output) {
             short::Output::Rows => vec![field(key_column), field(value_column)],
             short::Output::Keys => vec![field(key_column)],
             short::Output::Values => vec![field(value_column)],
@@ -94,12 +90,8 @@ fn prepare_inserts(
         let assignments =
             vec![ResolvedAssignment { column: value_column, value: Expression::Field(COLUMN_COUNT + value_column) }];
         // The `arbiters` are the indexes in which a duplicate causes this update instead of an error.
-        let primary_index = 0;
-        NewRows {
-            rows,
-            resolution: Resolution::Update { assignments, condition: None },
-            arbiters: Positions(vec![primary_index]),
-        }
+        let arbiters = Positions(vec![table.key().id.position]);
+        NewRows { rows, resolution: Resolution::Update { assignments, condition: None }, arbiters }
     } else {
         NewRows { rows, resolution: Resolution::Fail, arbiters: Positions(Vec::new()) }
     };

@@ -82,15 +82,8 @@ impl Schema {
         if ![table, key, value].into_iter().all(Self::is_name) {
             return None;
         }
-        Some(Self {
-            table: table.to_owned(),
-            key: key.to_owned(),
-            key_type,
-            value: value.to_owned(),
-            is_value_first,
-            sessions,
-            types: Appended(types),
-        })
+        let [table, key, value] = [table, key, value].map(str::to_owned);
+        Some(Self { table, key, key_type, value, is_value_first, sessions, types: Appended(types) })
     }
 
     /// Returns `key` and `value` in the order of the table's columns.

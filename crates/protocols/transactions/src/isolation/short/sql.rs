@@ -45,8 +45,7 @@ fn level_clause(level: Level) -> String {
 
 fn create_sql(schema: &Schema) -> String {
     let Schema { table, key, value, .. } = schema;
-    let declared_types = schema.types.0;
-    let [key_type, value_type] = match declared_types {
+    let [key_type, value_type] = match schema.types.0 {
         // `int-unsigned` becomes `int unsigned`.
         Some(types) => types.map(|declared| declared.to_string().replace('-', " ")),
         None => [schema.key_type_name(), "int"].map(str::to_owned),
@@ -74,8 +73,7 @@ pub(crate) fn portable_sql(statement: &Statement, schema: &Schema, has_created_r
 fn scan_sql(scan: &Scan, schema: &Schema) -> String {
     let Schema { table, key, value, .. } = schema;
     let filter = where_clause(scan, schema);
-    let requested_output = scan.output.0;
-    let columns = match requested_output {
+    let columns = match scan.output.0 {
         Some(Output::Rows) => "*",
         Some(Output::Keys) => key,
         Some(Output::Values) | None => value,

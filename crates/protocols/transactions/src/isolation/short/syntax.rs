@@ -79,11 +79,8 @@ fn level(name: &str) -> Option<Level> {
 fn parse_insert(verb: &str, words: &[&str], default_type: KeyType) -> Option<Statement> {
     let row = |pair: &[&str]| {
         let [key, value] = pair else { return None };
-        Some(Insert {
-            key: Keys::parse(key, default_type)?.single()?.clone(),
-            value: value.parse().ok()?,
-            is_upsert: verb == "write",
-        })
+        let key = Keys::parse(key, default_type)?.single()?.clone();
+        Some(Insert { key, value: value.parse().ok()?, is_upsert: verb == "write" })
     };
     let rows: Vec<Insert> = words.chunks(2).map(row).collect::<Option<_>>()?;
     match rows.len() {

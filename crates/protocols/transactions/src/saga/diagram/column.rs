@@ -27,9 +27,7 @@ use consistory_scene::{Arg, Text, Tone, text};
 const BRIEF_LENGTH: usize = 8;
 /// The greatest length of a step's description in a wide column, in characters.
 const FULL_LENGTH: usize = 20;
-/// The font size of a large chip.
 const LARGE_FONT_SIZE: f64 = 15.0;
-/// The font size of a regular chip.
 const REGULAR_FONT_SIZE: f64 = 12.0;
 /// The part of a column's width that its card's border and padding take.
 const CARD_PADDING: u16 = 2;
@@ -263,9 +261,8 @@ fn balance(world: &World<Saga>, id: ProcessId, account: Option<Account>) -> Chip
     };
     let brief = format!("{key} = {}", signed(current));
     let chip = if let Some(change) = reserved(world, id, key) {
-        let text = text!("saga.diagram.reserved", value = brief);
-        Chip::new(text.with("change", Arg::Plain(change.clone())))
-            .or_shorter(Text::plain(format!("{} ({change})", signed(current))))
+        let shorter = Text::plain(format!("{} ({change})", signed(current)));
+        Chip::new(text!("saga.diagram.reserved", value = brief, change)).or_shorter(shorter)
     } else {
         Chip::plain(brief)
     };
@@ -300,10 +297,10 @@ pub(super) fn bystander_line(world: &World<Saga>, trace: &Trace<'_>, step: &Step
     let (text_key, detail) = match request.reply? {
         // `values` has the result of each read, in order. Show the first read of one of this participant's keys.
         Reply::Committed(values) => match reads.zip(values).find(|(action, _)| is_at_participant(action)) {
-            Some((action, value)) => (
-                "saga.diagram.read",
-                Arg::Plain(format!("{} = {}", action.key(), value.map_or("∅".to_owned(), signed))),
-            ),
+            Some((action, value)) => {
+                let value = value.map_or("∅".to_owned(), signed);
+                ("saga.diagram.read", Arg::Plain(format!("{} = {value}", action.key())))
+            }
             None => ("saga.diagram.used", actions_text(&actions, BRIEF_LENGTH)),
         },
         Reply::Aborted => ("saga.diagram.refused", actions_text(&actions, BRIEF_LENGTH)),

@@ -85,14 +85,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Saga>) -> Diagram {
         if participants.len() <= CHAINED_MAX { chain(trace, &participants, world.config().style) } else { Vec::new() };
     let line_to_bystander = trace.steps.iter().find_map(|step| bystander_line(world, trace, step));
     // The messages of other transactions.
-    let unrelated = in_flight(world).filter_map(|(flight, message)| {
-        let (Message::Do(id, ..)
-        | Message::Done(id, _)
-        | Message::Undo(id)
-        | Message::Confirm(id)
-        | Message::Settled(id, _)) = message;
-        (*id != trace.id).then_some(flight.id)
-    });
+    let unrelated = in_flight(world).filter(|(_, message)| message.id() != trace.id).map(|(flight, _)| flight.id);
     diagram
         .unrelated(unrelated)
         .arrows(arrows)
@@ -154,10 +147,8 @@ fn summary(trace: Option<&Trace<'_>>) -> Chip {
         (Phase::Backward, true) => ("saga.void", UNDO_TONE),
     };
     let text = match trace.client() {
-        Some(client) => {
-            // The text is "for %{client}: %{actions}". Here, the status fills the placeholder `actions`.
-            text!("saga.diagram.txn", client, actions = Arg::Word(status_key))
-        }
+        // The text is "for %{client}: %{actions}". Here, the status fills the placeholder `actions`.
+        Some(client) => text!("saga.diagram.txn", client, actions = Arg::Word(status_key)),
         None => Text::key(status_key),
     };
     Chip::from(text).or_shorter(Text::key(status_key)).strong().tone(tone).title(trace.op.label()).key("txn")
@@ -274,11 +265,8 @@ pub(super) fn violation(world: &World<Saga>, violation: &Violation) -> Option<Al
     let Unhashed(last_event) = &world.node(id)?.event;
     let (txn, event) = last_event.as_ref()?;
     // The first participant whose step was in the wrong state when its transaction ended.
-    let Unhashed(mismatched_participant) = world.monitor().mismatched;
-    let alert = |key, node| {
-        let sentence = text!(key, node);
-        Alert::new(sentence).marking([step_key(node)])
-    };
+    let Unhashed(mismatched) = world.monitor().mismatched;
+    let alert = |key, node| Alert::new(text!(key, node)).marking([step_key(node)]);
     // Builds an alert that contrasts the state of the transaction with the state of one step. Both states are given as
     // translation keys.
     let mismatch = |key, node, [transaction_state, step_state]: [&'static str; 2]| {
@@ -299,13 +287,11 @@ pub(super) fn violation(world: &World<Saga>, violation: &Violation) -> Option<Al
                 fact("conflict.log.at", Arg::Plain(balance)),
             )
         }
-        (properties::ALL_OR_NOTHING, StepEvent::Ended { commits: true }) => mismatch(
-            "saga.diagram.not_once",
-            mismatched_participant?,
-            ["saga.diagram.complete", "saga.conflict.not_once"],
-        ),
+        (properties::ALL_OR_NOTHING, StepEvent::Ended { commits: true }) => {
+            mismatch("saga.diagram.not_once", mismatched?, ["saga.diagram.complete", "saga.conflict.not_once"])
+        }
         (properties::ALL_OR_NOTHING, StepEvent::Ended { commits: false }) => {
-            mismatch("saga.diagram.not_undone", mismatched_participant?, ["saga.void", "saga.conflict.not_undone"])
+            mismatch("saga.diagram.not_undone", mismatched?, ["saga.void", "saga.conflict.not_undone"])
         }
         (properties::ALL_OR_NOTHING, _) if world.monitor().is_open(*txn) => {
             mismatch("saga.diagram.wrong_values", id, ["saga.diagram.running", "saga.conflict.wrong_values"])

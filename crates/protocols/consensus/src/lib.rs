@@ -5,6 +5,7 @@
 #![forbid(unsafe_code)]
 
 mod applied_data;
+mod ballot;
 pub mod majority_vote;
 pub mod multi_paxos;
 mod oracle;

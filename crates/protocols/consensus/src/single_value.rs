@@ -9,12 +9,13 @@
 use consistory_checks as checks;
 use consistory_checks::{Call, Object};
 use consistory_kernel::{Map, MonitorReport, OpKind, Operation, ProcessId, Set, Time};
+use consistory_protocol_api::blocks::cards::value_strip;
 use consistory_protocol_api::blocks::conflict::{Contradiction, fact, stated};
 use consistory_protocol_api::blocks::labels::listed;
 use consistory_protocol_api::decisions;
 use consistory_protocol_api::{ClientOp, ConsensusProperty, Property};
 use consistory_scene::diagram::Alert;
-use consistory_scene::{Arg, Text, text};
+use consistory_scene::{Arg, Strip, Text, Tone, text};
 
 /// The greatest length of a list of the proposed values, in characters.
 const PROPOSALS_LENGTH_MAX: usize = 16;
@@ -35,7 +36,6 @@ pub(crate) struct Decided {
 /// A value, tagged with the operation that proposed it, so that a client can learn whether its proposal was decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Proposal {
-    /// The proposed value.
     pub value: i64,
     /// The client that proposed it.
     pub client: ProcessId,
@@ -68,11 +68,8 @@ impl ClientOp for Propose {
     const FORMS: &'static [&'static str] = &["propose 7"];
 
     fn parse(text: &str) -> Option<Self> {
-        let words: Vec<&str> = text.split_whitespace().collect();
-        match words.as_slice() {
-            ["propose", value] => Some(Self(value.parse().ok()?)),
-            _ => None,
-        }
+        let ["propose", value] = text.split_whitespace().collect::<Vec<_>>()[..] else { return None };
+        value.parse().ok().map(Self)
     }
 
     fn text(&self) -> String {
@@ -84,8 +81,7 @@ impl ClientOp for Propose {
     }
 
     fn answered(&self, reply: &Decided) -> Text {
-        let text = text!("consensus.decided", value = Arg::Number(self.0));
-        text.with("decided", Arg::Number(reply.value))
+        text!("consensus.decided", value = self.0, decided = reply.value)
     }
 
     fn response_label(&self, reply: &Decided) -> Text {
@@ -105,53 +101,45 @@ impl ClientOp for Propose {
     }
 }
 
-const fn property(beyond: Option<&'static str>, part: ConsensusProperty, property: Property) -> Property {
-    Property { beyond, ..property.with_part(part) }
-}
-
 /// Agreement: no two processes decide differently, whether or not they are still up. For `beyond`, see [`Property`].
 pub(crate) const fn agreement(beyond: Option<&'static str>) -> Property {
     let source = "Cachin, Guerraoui, Rodrigues 2011, UC4";
     let plain = Property::always("agreement", "consensus.agreement", "consensus.agreement.says", source);
-    property(beyond, ConsensusProperty::Agreement, plain)
+    Property { beyond, ..plain.with_part(ConsensusProperty::Agreement) }
 }
 
 /// Validity: only a proposed value is decided.
 pub(crate) const fn validity(beyond: Option<&'static str>) -> Property {
     let source = "Cachin, Guerraoui, Rodrigues 2011, UC2";
     let plain = Property::always("validity", "consensus.validity", "consensus.validity.says", source);
-    property(beyond, ConsensusProperty::Validity, plain)
+    Property { beyond, ..plain.with_part(ConsensusProperty::Validity) }
 }
 
 /// Integrity: no process decides on one value and later on another, even after a restart.
 pub(crate) const fn integrity(beyond: Option<&'static str>) -> Property {
     let source = "Cachin, Guerraoui, Rodrigues 2011, UC3";
     let plain = Property::always("integrity", "consensus.integrity", "consensus.integrity.says", source);
-    property(beyond, ConsensusProperty::Integrity, plain)
+    Property { beyond, ..plain.with_part(ConsensusProperty::Integrity) }
 }
 
 /// Termination: every process that stays up eventually decides.
 pub(crate) const fn termination(beyond: Option<&'static str>) -> Property {
     let source = "Cachin, Guerraoui, Rodrigues 2011, UC1";
     let plain = Property::eventually("termination", "consensus.termination", "consensus.termination.says", source);
-    property(beyond, ConsensusProperty::Termination, plain)
+    Property { beyond, ..plain.with_part(ConsensusProperty::Termination) }
 }
 
 /// The indices, in a protocol's property table, of the properties that [`Consensus`] checks.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct PropertyIds {
-    /// The index of [`agreement`].
     pub agreement: u8,
-    /// The index of [`validity`].
     pub validity: u8,
-    /// The index of [`integrity`].
     pub integrity: u8,
 }
 
 /// A process's first decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Decision {
-    /// The decided value.
     pub value: i64,
     /// When the decision was observed, in microseconds.
     pub at: Time,
@@ -230,11 +218,6 @@ impl Consensus {
         self.proposed.contains(&value)
     }
 
-    /// Lists the first few values that clients have proposed.
-    pub(crate) fn proposed_values(&self) -> Arg {
-        Arg::Plain(listed(&self.proposed, PROPOSALS_LENGTH_MAX))
-    }
-
     /// Returns when the first proposal arrived.
     pub(crate) fn first_proposed_at(&self) -> Option<Time> {
         self.first_proposed_at
@@ -259,11 +242,23 @@ impl Consensus {
     }
 }
 
+/// Returns a value's colour. Equal values have equal colours, so that they can be followed between processes.
+pub(crate) fn tone(value: i64) -> Tone {
+    Tone::nth(value.unsigned_abs())
+}
+
+/// Returns the cell that shows a process's value with its tooltip. It is solid once the process has decided.
+pub(crate) fn strip(name: &'static str, value: Option<(i64, Text)>, is_decided: bool) -> Strip {
+    // The process has no log, so without a value its strip must not be labelled as an empty one.
+    let Some((value, title)) = value else { return Strip::set(name, core::iter::empty()) };
+    value_strip(Some((value, tone(value), title)), is_decided)
+}
+
 /// Adds the conflict of a decision on the sentence's `value`, which no client has proposed.
 pub(crate) fn invented(alert: Alert, consensus: &Consensus) -> Alert {
     alert.between(
         "consensus.conflict.invented",
-        fact("consensus.conflict.proposed", consensus.proposed_values()),
+        fact("consensus.conflict.proposed", Arg::Plain(listed(&consensus.proposed, PROPOSALS_LENGTH_MAX))),
         stated("consensus.conflict.decided", "value"),
     )
 }

@@ -4,6 +4,7 @@ pub mod acknowledged_writes;
 pub mod applied_log;
 pub mod cards;
 pub mod causality;
+pub mod command_log;
 pub mod conflict;
 pub mod control_nodes;
 pub mod counter;

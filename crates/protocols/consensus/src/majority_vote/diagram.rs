@@ -5,12 +5,12 @@
 //! [`Seats`], a row of places that fill as votes arrive. If room is short, it is one line of text instead.
 
 use super::node::majority;
-use super::view::tone;
 use super::{MajorityVote, properties};
 use crate::single_value;
+use crate::single_value::tone;
 use consistory_kernel::{Map, NodeSet, ProcessId, Violation, World};
 use consistory_protocol_api::blocks::conflict::{Contradiction, fact, stated};
-use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number, obstacle};
+use consistory_protocol_api::blocks::why::{alive, names, nodes, number, obstacle};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::quorum_diagram;
 use consistory_protocol_api::steps::Situation;
@@ -103,17 +103,13 @@ fn process_card(world: &World<MajorityVote>, id: ProcessId, values: &[Option<i64
     let is_brief = world.node_count() > ROW_MAX || values.len() > SEATS_MAX;
     let empty = || Block::space(0, 0).height(if is_brief { 1 } else { 2 });
     let tallies = values.iter().map(|value| tally(world, id, *value, is_brief).unwrap_or_else(empty));
-    let mut card = Replica::new(id).values(forgotten.into_iter().chain([current]));
-    for tally in tallies {
-        card = card.line(tally);
-    }
-    card
+    tallies.fold(Replica::new(id).values(forgotten.into_iter().chain([current])), Replica::line)
 }
 
 /// Returns the votes for a value that a running process has received.
 fn tally(world: &World<MajorityVote>, id: ProcessId, value: Option<i64>, is_brief: bool) -> Option<Block> {
     let value = value?;
-    let voters = world.node(id)?.votes.iter().filter(|(_, vote)| vote.value == value).map(|(voter, _)| *voter);
+    let voters = world.node(id)?.voters(value).nodes();
     let needed = majority(world.node_count());
     let [full, brief] =
         ["majority-vote.diagram.tally", "majority-vote.diagram.brief"].map(|key| value_text(key, value));
@@ -163,11 +159,8 @@ fn possible_votes(world: &World<MajorityVote>, collector: ProcessId, voters: Nod
 pub(super) fn missing_vote(world: &World<MajorityVote>) -> Option<Situation> {
     let ranking = ranking(world);
     let has_voted = |id: &ProcessId| vote(world, *id).is_some();
-    let can_collect_majority = |collector: ProcessId| {
-        ranking
-            .iter()
-            .any(|(_, voters)| possible_votes(world, collector, *voters) >= majority(world.node_count()).into())
-    };
+    let needed = usize::from(majority(world.node_count()));
+    let can_collect_majority = |id| ranking.iter().any(|(_, voters)| possible_votes(world, id, *voters) >= needed);
     if ranking.len() < 2 || alive(world).any(|(id, node)| node.decision.is_some() || can_collect_majority(id)) {
         return None;
     }
@@ -214,39 +207,31 @@ pub(super) fn violation(world: &World<MajorityVote>, violation: &Violation) -> O
     let first_decision =
         |id| monitor.consensus.decisions().find(|(other, _)| *other == id).map(|(_, decision)| decision.value);
     let decision = |id| world.node(id)?.decision.map(|decision| decision.value);
-    let vote_text = |key, id, value| node_text(key, id).with("value", Arg::Number(value));
     Some(match (violation.property, &violation.nodes[..]) {
         (properties::AGREEMENT, &[one, other]) => {
             let first = first_decision(one)?;
             let second = decision(other)?;
-            let sentence = vote_text("majority-vote.diagram.disagree", one, first).with("other", Arg::Process(other));
+            let sentence = text!("majority-vote.diagram.disagree", node = one, value = first, other, second);
             let side = |id, value| fact("majority-vote.conflict.decided", Arg::Number(value)).at(id).tone(tone(value));
-            Alert::new(sentence.with("second", Arg::Number(second))).between(
-                "majority-vote.conflict.disagree",
-                side(one, first),
-                side(other, second),
-            )
+            Alert::new(sentence).between("majority-vote.conflict.disagree", side(one, first), side(other, second))
         }
         (properties::INTEGRITY, &[id]) => {
-            let sentence = vote_text("majority-vote.diagram.changed", id, first_decision(id)?);
-            let alert = Alert::new(sentence.with("second", Arg::Number(decision(id)?)));
-            // These are the names of the sentence's arguments that hold the first decision and the later decision.
-            let argument_names = ["value", "second"];
-            single_value::changed(alert, argument_names)
+            let (value, second) = (first_decision(id)?, decision(id)?);
+            let alert = Alert::new(text!("majority-vote.diagram.changed", node = id, value, second));
+            // The two strings name the sentence's arguments that hold the first decision and the later decision.
+            single_value::changed(alert, ["value", "second"])
         }
         (properties::ONE_VOTE, &[id]) => {
             let first = monitor.first_vote(id)?;
             let second = vote(world, id).filter(|second| *second != first)?;
-            let sentence =
-                vote_text("majority-vote.diagram.voted_twice", id, first).with("second", Arg::Number(second));
-            Alert::new(sentence).between(
+            Alert::new(text!("majority-vote.diagram.voted_twice", node = id, value = first, second)).between(
                 "majority-vote.conflict.voted_twice",
                 stated("conflict.first", "value").tone(tone(first)),
                 stated("conflict.later", "second").tone(tone(second)),
             )
         }
         (properties::VALIDITY, &[id]) => {
-            let alert = Alert::new(vote_text("majority-vote.diagram.invented", id, decision(id)?));
+            let alert = Alert::new(text!("majority-vote.diagram.invented", node = id, value = decision(id)?));
             single_value::invented(alert, &monitor.consensus)
         }
         _ => return None,

@@ -8,13 +8,11 @@
 //! but Paxos can at least recover from them.
 //!
 //! Additions: stable storage for the vote, and retransmission, since links may lose votes. [`node`] has the state
-//! machine, [`properties`] checks it, [`mutants`] disables rules, `why` words the decisions, and `view` renders the
+//! machine, [`properties`] checks it, [`Mutant`] disables rules, `why` words the decisions, and `view` renders the
 //! cluster.
 
 mod diagram;
-pub(crate) mod mutants;
 pub(crate) mod node;
-mod oracle;
 pub(crate) mod properties;
 mod spec;
 #[cfg(test)]
@@ -23,15 +21,15 @@ mod view;
 mod why;
 
 use crate::single_value::{Proposal, Propose};
-use consistory_kernel::{Cx, Event, MS, Parameter, Protocol, Time};
-use consistory_protocol_api::{Message, Parameters};
-use mutants::Mutant;
+use consistory_kernel::{Event, MS, Parameter, Protocol, Time};
+use consistory_protocol_api::{Message, Parameters, mutants};
 use node::{Durable, Node};
 use properties::{DECIDED, Monitor};
 
 consistory_protocol_api::register!(MajorityVote);
 
-/// The majority vote protocol.
+type Cx<'a> = consistory_kernel::Cx<'a, MajorityVote>;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct MajorityVote;
 
@@ -48,7 +46,6 @@ pub(crate) struct Config {
     pub repeat: Time,
 }
 
-/// The timers of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     /// Sends the next reminder.
@@ -79,6 +76,18 @@ impl Message {
 /// The wire size of a message: a 20-byte frame, and 14 bytes for the proposal's value, client and serial number.
 const BYTES: u32 = 34;
 
+mutants! { "majority-vote.mutant." {
+    /// A process that receives a value other than the one it voted for also votes for that value. It does so only once,
+    /// or two such processes would keep switching forever.
+    VoteTwice = "vote-twice" breaks "one-vote",
+    /// A process decides as soon as a majority has voted, on the value with the most votes.
+    DecideOnPlurality = "decide-on-plurality" breaks "agreement",
+    /// A process decides as soon as a majority has voted; if the votes differ, on their sum.
+    AddUp = "add-up" breaks "validity",
+    /// A process decides on its own vote, and again on the value that a majority voted for.
+    DecideEarly = "decide-early" breaks "integrity",
+} }
+
 impl Protocol for MajorityVote {
     type Config = Config;
     type Node = Node;
@@ -93,11 +102,11 @@ impl Protocol for MajorityVote {
 
     const DECIDED: Option<u8> = Some(DECIDED);
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
+    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
 
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
+    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
         node.step(cx, event);
     }
 }

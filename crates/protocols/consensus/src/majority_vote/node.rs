@@ -1,9 +1,8 @@
 //! A process's state machine: its vote, the votes it has received, and its decision.
 
-use super::mutants::Mutant;
-use super::{MajorityVote, Message, Timer, why};
+use super::{Cx, MajorityVote, Message, Mutant, Timer, why};
 use crate::single_value::{Decided, Proposal, Propose};
-use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, Never, NodeSet, ProcessId, Request, Response, Storage, trace};
+use consistory_kernel::{Event, Fact, Map, MarkKind, Never, NodeSet, ProcessId, Request, Response, Storage, trace};
 use consistory_protocol_api::decisions::because;
 use core::cmp::Reverse;
 
@@ -24,7 +23,7 @@ impl Storage for Durable {
 }
 
 /// A running process.
-#[derive(Clone, Debug, Hash)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Node {
     /// The process's own vote, whether or not it is persisted.
     pub vote: Option<Proposal>,
@@ -44,10 +43,8 @@ pub(crate) struct Node {
     has_voted_again: bool,
 }
 
-/// A process's decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Decision {
-    /// The decided value.
     pub value: i64,
     /// The decided proposal. `None` if the votes for the value came from different proposals, or no client proposed it.
     pub proposal: Option<Proposal>,
@@ -55,17 +52,8 @@ pub(crate) struct Decision {
 
 impl Node {
     /// Boots from stable storage. A process that has already voted resends its vote and requests the others'.
-    pub(super) fn start(cx: &mut Cx<'_, MajorityVote>, durable: &Durable) -> Self {
-        let mut node = Self {
-            vote: durable.vote,
-            votes: Map::new(),
-            decision: None,
-            waiting: Map::new(),
-            asked: None,
-            has_written: false,
-            answered_after: None,
-            has_voted_again: false,
-        };
+    pub(super) fn start(cx: &mut Cx<'_>, durable: &Durable) -> Self {
+        let mut node = Self { vote: durable.vote, ..Self::default() };
         because(cx, || why::starts(cx, durable));
         if let Some(vote) = durable.vote {
             trace!(cx, "restart", vote.value);
@@ -77,8 +65,7 @@ impl Node {
         node
     }
 
-    /// Handles one event.
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, MajorityVote>, event: Event<MajorityVote>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<MajorityVote>) {
         self.asked = None;
         self.has_written = false;
         self.answered_after = None;
@@ -96,7 +83,7 @@ impl Node {
 
     /// Handles a client's proposal, and responds once there is a decision. If the process has not voted yet, it votes
     /// for this value.
-    fn on_request(&mut self, cx: &mut Cx<'_, MajorityVote>, request: &Request<MajorityVote>) {
+    fn on_request(&mut self, cx: &mut Cx<'_>, request: &Request<MajorityVote>) {
         let Request { client, serial, op: Propose(value) } = *request;
         let requested = Proposal { value, client, serial };
         self.asked = Some(requested);
@@ -124,7 +111,7 @@ impl Node {
     }
 
     /// Handles another process's vote.
-    fn on_vote(&mut self, cx: &mut Cx<'_, MajorityVote>, from: ProcessId, message: Message) {
+    fn on_vote(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: Message) {
         let theirs = message.vote();
         trace!(cx, "receive", from, theirs.value);
         self.votes.insert(from, theirs);
@@ -138,7 +125,9 @@ impl Node {
                 self.cast_vote(cx, theirs);
                 return;
             }
-            (Some(own), _) if own.value != theirs.value && self.may_vote_again(cx) => {
+            (Some(own), _)
+                if own.value != theirs.value && cx.has_mutant(Mutant::VoteTwice) && !self.has_voted_again =>
+            {
                 trace!(cx, "receive-cast");
                 self.has_voted_again = true;
                 because(cx, || why::votes(cx, self, from, theirs.value));
@@ -158,13 +147,9 @@ impl Node {
         self.count(cx);
     }
 
-    fn may_vote_again(&self, cx: &Cx<'_, MajorityVote>) -> bool {
-        cx.has_mutant(Mutant::VoteTwice) && !self.has_voted_again
-    }
-
     /// Casts a vote. With `durable`, it is persisted before it is sent, so that a crash cannot make the process vote
     /// twice.
-    fn cast_vote(&mut self, cx: &mut Cx<'_, MajorityVote>, vote: Proposal) {
+    fn cast_vote(&mut self, cx: &mut Cx<'_>, vote: Proposal) {
         trace!(cx, "cast", vote.value);
         self.vote = Some(vote);
         self.votes.insert(cx.me(), vote);
@@ -183,22 +168,27 @@ impl Node {
 
     /// Resends this process's vote to the peers whose votes are missing, and requests theirs. Either may have been
     /// lost.
-    fn remind(&self, cx: &mut Cx<'_, MajorityVote>) {
+    fn remind(&self, cx: &mut Cx<'_>) {
         let Some(vote) = self.vote else { return };
-        let missing: Vec<ProcessId> = cx.peers().filter(|peer| !self.votes.contains_key(peer)).collect();
+        let missing = self.missing(cx);
         trace!(cx, "remind");
         if missing.is_empty() {
             return;
         }
-        trace!(cx, "send-reminders", missing.iter().copied().collect::<NodeSet>());
-        cx.note("majority-vote.reminds", &[("missing", count_fact(missing.len()))]);
-        for peer in missing {
+        trace!(cx, "send-reminders", missing);
+        cx.note("majority-vote.reminds", &[("missing", Fact::count(missing.count()))]);
+        for peer in missing.nodes() {
             cx.send(peer, Message::Reminder(vote));
         }
         Self::set_reminder_timer(cx);
     }
 
-    fn set_reminder_timer(cx: &mut Cx<'_, MajorityVote>) {
+    /// Returns the peers whose votes have not arrived.
+    pub(super) fn missing(&self, cx: &Cx<'_>) -> NodeSet {
+        cx.peers().filter(|peer| !self.votes.contains_key(peer)).collect()
+    }
+
+    fn set_reminder_timer(cx: &mut Cx<'_>) {
         let repeat = cx.config().repeat;
         cx.set_timer(Timer::Remind, repeat..=repeat.saturating_mul(2));
     }
@@ -212,8 +202,13 @@ impl Node {
         tally
     }
 
+    /// Returns the processes that are known to have voted for a value.
+    pub(super) fn voters(&self, value: i64) -> NodeSet {
+        self.votes.iter().filter(|(_, vote)| vote.value == value).map(|(id, _)| *id).collect()
+    }
+
     /// Decides if a majority has voted for the same value.
-    fn count(&mut self, cx: &mut Cx<'_, MajorityVote>) {
+    fn count(&mut self, cx: &mut Cx<'_>) {
         let majority = usize::from(majority(cx.node_count()));
         let tally = self.tally();
         // A tie goes to the lowest value.
@@ -255,8 +250,8 @@ impl Node {
         votes.all(|vote| vote == first).then_some(*first)
     }
 
-    fn decide(&mut self, cx: &mut Cx<'_, MajorityVote>, decision: Decision, count: usize) {
-        let (count, votes) = (("count", count_fact(count)), ("votes", count_fact(self.votes.len())));
+    fn decide(&mut self, cx: &mut Cx<'_>, decision: Decision, count: usize) {
+        let (count, votes) = (("count", Fact::count(count)), ("votes", Fact::count(self.votes.len())));
         let facts = [("value", Fact::Number(decision.value)), count, votes];
         cx.mark(MarkKind::Commit, "majority-vote.decides", &facts);
         self.decision = Some(decision);
@@ -268,7 +263,7 @@ impl Node {
 }
 
 /// Responds to a client with the decided value, and whether it is the client's own proposal.
-fn respond(cx: &mut Cx<'_, MajorityVote>, requested: Proposal, decision: Decision) {
+fn respond(cx: &mut Cx<'_>, requested: Proposal, decision: Decision) {
     let own = match decision.proposal {
         Some(proposal) => Some(proposal == requested),
         None if decision.value == requested.value => None,
@@ -280,8 +275,4 @@ fn respond(cx: &mut Cx<'_, MajorityVote>, requested: Proposal, decision: Decisio
 /// Returns the size of a majority.
 pub(super) fn majority(nodes: u16) -> u16 {
     nodes / 2 + 1
-}
-
-fn count_fact(count: usize) -> Fact {
-    Fact::Number(i64::try_from(count).unwrap_or(i64::MAX))
 }

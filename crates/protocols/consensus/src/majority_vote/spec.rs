@@ -1,15 +1,16 @@
 //! The majority vote's registry entry: defaults, conditions and metrics.
 
-use super::mutants::Mutant;
 use super::node::majority;
-use super::{Config, MajorityVote, oracle, properties};
-use consistory_kernel::{Body, ClientPolicy, MS, ProcessId, Setup, World};
+use super::{Config, MajorityVote, Mutant, properties};
+use crate::oracle::require_decision;
+use consistory_kernel::{Body, ClientPolicy, MS, Setup, World};
 use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::capabilities::Testing;
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::SampledMetric;
+use consistory_protocol_api::oracle::{FinalState, OracleError, require};
 use consistory_protocol_api::settings::SettingNotes;
-use consistory_protocol_api::{MutantInfo, Property, Spec, default_setup, folder, forward, parse_process};
+use consistory_protocol_api::{MutantInfo, Property, Spec, default_setup, folder, parse_process};
 
 impl Spec for MajorityVote {
     folder!("majority-vote");
@@ -50,17 +51,16 @@ impl Spec for MajorityVote {
     /// Supports `voted n1`, `voted n1 7`, `voted all`, `decided any`, `decided n1` and `decided all`, over the running
     /// processes.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
-        let observation = world.observation(ProcessId(0));
         let process = |name: &str| parse_process(world.node_count(), 0, name);
         let holds = match words {
-            ["voted", "all"] => observation.up().all(|(_, node)| node.vote.is_some()),
+            ["voted", "all"] => alive(world).all(|(_, node)| node.vote.is_some()),
             ["voted", name] => world.node(process(name)?).is_some_and(|node| node.vote.is_some()),
             ["voted", name, value] => {
                 let value = value.parse::<i64>().ok()?;
                 world.node(process(name)?).is_some_and(|node| node.vote.is_some_and(|vote| vote.value == value))
             }
-            ["decided", "any"] => observation.up().any(|(_, node)| node.decision.is_some()),
-            ["decided", "all"] => observation.up().all(|(_, node)| node.decision.is_some()),
+            ["decided", "any"] => alive(world).any(|(_, node)| node.decision.is_some()),
+            ["decided", "all"] => alive(world).all(|(_, node)| node.decision.is_some()),
             ["decided", name] => world.node(process(name)?).is_some_and(|node| node.decision.is_some()),
             _ => return None,
         };
@@ -68,12 +68,19 @@ impl Spec for MajorityVote {
     }
 
     fn eventually(world: &World<Self>, property: usize) -> bool {
-        let observation = world.observation(ProcessId(0));
-        let decided = observation.up().map(|(_, node)| node.decision.is_some());
+        let decided = alive(world).map(|(_, node)| node.decision.is_some());
         property == usize::from(properties::TERMINATION) && world.monitor().consensus.has_terminated(decided)
     }
 
-    forward!(oracle => oracle::check);
+    /// Requires that every process has voted, and that all have decided on the value with a majority, or none has if
+    /// there is no such value.
+    fn oracle(state: &FinalState<'_, Self>) -> Result<(), OracleError> {
+        let votes: Vec<i64> = state.nodes().filter_map(|(_, node)| Some(node.vote?.value)).collect();
+        require(votes.len() == usize::from(state.node_count()), "participation of every process")?;
+        let winner = votes.iter().find(|value| 2 * votes.iter().filter(|vote| vote == value).count() > votes.len());
+        let decisions = state.nodes().map(|(_, node)| node.decision.map(|decision| decision.value));
+        require_decision(state, winner.copied(), decisions)
+    }
 }
 
 /// The processes must decide once a value has a majority, or if the next proposal will be the only one.

@@ -1,18 +1,18 @@
 //! Rendering: process cards, message glyphs and inspector fields.
 
 use super::node::{Durable, Node};
-use super::{MajorityVote, Message, diagram, why};
-use crate::single_value::Proposal;
+use super::{MajorityVote, Message, Timer, diagram, why};
+use crate::single_value::{self, Proposal, tone};
 use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::cards::{
-    arc, data_field, field, majority_progress, or_dash, plain_card, process_text, text_field, time_field, value_strip,
+    data_field, field, majority_progress, or_dash, plain_card, process_text, text_field, time_field, timer_arc,
 };
 use consistory_protocol_api::blocks::why::{alive, nodes};
 use consistory_protocol_api::capabilities::Narration;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::Quorum;
 use consistory_protocol_api::{Glyph, Render, forward, process_name};
-use consistory_scene::{Arg, Card, Emphasis, Field, Sign, Strip, Text, TimerArc, Tone, text};
+use consistory_scene::{Card, Emphasis, Field, Sign, Strip, Text, TimerArc, Tone, text};
 
 impl Render for MajorityVote {
     const NARRATION: Narration<Self> = Narration {
@@ -36,7 +36,8 @@ impl Render for MajorityVote {
             // The votes for the leading value.
             dots: node.tally().into_values().max().map(|have| majority_progress(world, have)),
             strip: Some(strip(node.vote, node.decision.is_some())),
-            fields: counts(node),
+            // A card has no room for the voters' names.
+            fields: node.tally().into_iter().map(|(value, count)| data_field(value, format!("×{count}"))).collect(),
             ..plain_card(world, id, role, emphasis)
         }
     }
@@ -69,7 +70,11 @@ impl Render for MajorityVote {
             field("majority-vote.field.heard", format!("{}/{}", node.votes.len(), world.node_count())),
             field("majority-vote.field.waiting", node.waiting.len()),
         ];
-        fields.extend(tally(world, node));
+        for value in node.tally().into_keys() {
+            let voters: Vec<String> =
+                node.voters(value).nodes().map(|id| process_name(world.node_count(), id)).collect();
+            fields.push(data_field(value, voters.join(" ")));
+        }
         if let Some(timer) = timer(world, id) {
             fields.push(time_field("majority-vote.timer.remind", "majority-vote.at_time", timer.fires_at));
         }
@@ -82,37 +87,12 @@ fn needed_quorum(world: &World<MajorityVote>) -> Option<Quorum> {
     alive(world).all(|(_, node)| node.decision.is_none()).then(|| Quorum::majority(nodes(world)))
 }
 
-/// Returns a value's colour. Equal values have equal colours, so that votes can be followed between processes.
-pub(super) fn tone(value: i64) -> Tone {
-    Tone::nth(value.unsigned_abs())
-}
-
 /// Returns the cell that shows a vote. It is solid once the process has decided.
 fn strip(vote: Option<Proposal>, is_decided: bool) -> Strip {
-    if vote.is_none() {
-        // A process has no log, so its strip must not be labelled as an empty one.
-        return Strip::set("majority-vote.field.vote", core::iter::empty());
-    }
-    let title = |value: i64| text!("majority-vote.vote", value = Arg::Number(value));
-    value_strip(vote.map(|vote| (vote.value, tone(vote.value), title(vote.value))), is_decided)
+    let value = vote.map(|vote| (vote.value, text!("majority-vote.vote", value = vote.value)));
+    single_value::strip("majority-vote.field.vote", value, is_decided)
 }
 
 fn timer(world: &World<MajorityVote>, id: ProcessId) -> Option<TimerArc> {
-    let armed = world.timers(id).first()?;
-    Some(arc("majority-vote.timer.remind", armed))
-}
-
-/// Returns the vote count for each value, as known to the process. A card has no room for the voters' names.
-fn counts(node: &Node) -> Vec<Field> {
-    node.tally().into_iter().map(|(value, count)| data_field(value, format!("×{count}"))).collect()
-}
-
-/// Returns the voters for each value, as known to the process.
-fn tally(world: &World<MajorityVote>, node: &Node) -> Vec<Field> {
-    let name = |id: &ProcessId| process_name(world.node_count(), *id);
-    let voters_for = |value: i64| {
-        let voters = node.votes.iter().filter(|(_, vote)| vote.value == value).map(|(id, _)| name(id));
-        voters.collect::<Vec<_>>().join(" ")
-    };
-    node.tally().into_keys().map(|value| data_field(value, voters_for(value))).collect()
+    timer_arc(world, id, Timer::Remind, "majority-vote.timer.remind")
 }

@@ -1,14 +1,12 @@
 //! The decisions that explain a run.
 
-use super::MajorityVote;
 use super::node::{Durable, Node, majority};
+use super::{Cx, MajorityVote};
 use crate::single_value::{Proposal, for_waiting};
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::decisions::{Decision, listed};
 use consistory_scene::{Text, text};
-
-type Cx<'a> = consistory_kernel::Cx<'a, MajorityVote>;
 
 /// Says which value is decided, and which processes know that.
 pub(super) fn data(world: &World<MajorityVote>) -> Option<Text> {
@@ -25,19 +23,11 @@ pub(super) fn data(world: &World<MajorityVote>) -> Option<Text> {
     })
 }
 
-fn voters(node: &Node, value: i64) -> NodeSet {
-    node.votes.iter().filter(|(_, vote)| vote.value == value).map(|(id, _)| *id).collect()
-}
-
 /// Lists each value that a process knows of, with its voters.
 fn tally(node: &Node) -> Text {
-    let entry = |value: i64| text!("majority-vote.why.tally", value, nodes = listed(voters(node, value).nodes()));
+    let entry = |value: i64| text!("majority-vote.why.tally", value, nodes = listed(node.voters(value).nodes()));
     let entries = node.tally().into_keys().map(entry);
     entries.reduce(|one, other| text!("majority-vote.why.tallies", one, other)).unwrap_or_else(|| Text::plain("–"))
-}
-
-fn missing(cx: &Cx<'_>, node: &Node) -> NodeSet {
-    cx.peers().filter(|peer| !node.votes.contains_key(peer)).collect()
 }
 
 pub(super) fn starts(cx: &Cx<'_>, disk: &Durable) -> Decision {
@@ -64,7 +54,7 @@ pub(super) fn votes(cx: &Cx<'_>, node: &Node, from: ProcessId, value: i64) -> De
 
 /// Explains why the votes so far allow no decision.
 pub(super) fn waits(cx: &Cx<'_>, node: &Node) -> Decision {
-    let (missing, quorum) = (missing(cx, node), majority(cx.node_count()));
+    let (missing, quorum) = (node.missing(cx), majority(cx.node_count()));
     let leading = node.tally().into_values().max().unwrap_or(0);
     let is_split = leading + usize::from(missing.count()) < quorum.into();
     let key = if is_split { "majority-vote.why.split" } else { "majority-vote.why.waits" };
@@ -74,13 +64,13 @@ pub(super) fn waits(cx: &Cx<'_>, node: &Node) -> Decision {
 }
 
 pub(super) fn reminds(cx: &Cx<'_>, node: &Node) -> Decision {
-    let missing = missing(cx, node);
+    let missing = node.missing(cx);
     let text = text!("majority-vote.why.reminds", nodes = listed(missing.nodes()), quorum = majority(cx.node_count()));
     Decision::attempt(text, "majority-vote.step.repeated").missing(missing.nodes())
 }
 
 pub(super) fn decides(cx: &Cx<'_>, node: &Node, value: i64) -> Decision {
-    let (voters, total) = (voters(node, value), cx.node_count());
+    let (voters, total) = (node.voters(value), cx.node_count());
     let decision = if voters.count() < majority(total) {
         Decision::step(text!("majority-vote.why.decides.early", value, votes = tally(node)))
     } else {

@@ -1,17 +1,16 @@
 //! Client requests: the leader serves them, and other nodes redirect the client.
 
-use super::MultiPaxos;
 use super::log::Command;
-use super::node::{MonitorEvent, Node, leader_fact, number};
+use super::node::{MonitorEvent, Node, leader_fact};
 use super::why;
-use consistory_kernel::{Cx, Fact, ProcessId, Request, Response, trace};
+use super::{Cx, MultiPaxos};
+use consistory_kernel::{Fact, ProcessId, Request, Response, trace};
 use consistory_protocol_api::blocks::applied_log::ReceivedRequest;
 use consistory_protocol_api::blocks::kv::{Key, Op, Reply};
 use consistory_protocol_api::decisions::because;
 
 impl Node {
-    /// Handles a client request.
-    pub(super) fn on_request(&mut self, cx: &mut Cx<'_, MultiPaxos>, request: &Request<MultiPaxos>) {
+    pub(super) fn on_request(&mut self, cx: &mut Cx<'_>, request: &Request<MultiPaxos>) {
         let Request { client, serial, op } = *request;
         self.happened.push(MonitorEvent::Asked(ReceivedRequest { client, serial, op }));
         trace!(cx, "request", client, serial);
@@ -55,7 +54,7 @@ impl Node {
 
     /// Returns whether the store reflects every acknowledged write: the lease rules out another leader, and everything
     /// that earlier leaders may have chosen is applied.
-    fn may_read(&self, cx: &Cx<'_, MultiPaxos>) -> bool {
+    fn may_read(&self, cx: &Cx<'_>) -> bool {
         trace!(cx, "may-read");
         trace!(cx, "has-lease", self.has_lease(cx));
         let Some(state) = self.leader_state().filter(|_| self.has_lease(cx)) else { return false };
@@ -64,16 +63,12 @@ impl Node {
     }
 
     /// Serves a read under the lease, without using a slot.
-    fn serve_read(&mut self, cx: &mut Cx<'_, MultiPaxos>, client: ProcessId, serial: u32, key: Key) {
-        let value = self
-            .store
-            .values()
-            .find(|(accepted_proposal, _)| *accepted_proposal == key)
-            .map(|(_, value)| value.clone());
+    fn serve_read(&mut self, cx: &mut Cx<'_>, client: ProcessId, serial: u32, key: Key) {
+        let value = self.store.values().find(|(stored, _)| *stored == key).map(|(_, value)| value.clone());
         trace!(cx, "local-read");
         because(cx, || why::reads(cx, self, key).for_request(client, serial));
         self.happened.push(MonitorEvent::Read);
-        let facts = [("client", Fact::Process(client)), ("key", key.fact()), ("slot", number(self.applied))];
+        let facts = [("client", Fact::Process(client)), ("key", key.fact()), ("slot", Fact::count(self.applied))];
         cx.note("multi-paxos.reads", &facts);
         cx.reply(client, serial, Response::Done(Reply::Read(value)));
     }

@@ -3,12 +3,12 @@
 //! [`Seats`] draw a quorum as a row of places that fill as nodes respond. A node's prefix is `n` if the node knows
 //! that slots 1 to `n` are all chosen. A slot is open if the leader has proposed a command that is not yet chosen.
 
-use super::ballot::Ballot;
 use super::log::{Command, Proposal, SlotEntry};
 use super::message::Message;
 use super::node::{Node, Role};
 use super::view::{ROUND, brief_ballot, command_text, log_of};
 use super::{MultiPaxos, properties};
+use crate::ballot::Ballot;
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::conflict::{Contradiction, Fact, broken_promise, fact};
@@ -20,22 +20,15 @@ use consistory_protocol_api::blocks::why::{alive, local_time, names, node_text, 
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::quorum_diagram::nested;
 use consistory_scene::diagram::{self, Alert, Boundary, ConflictFact, Diagram, Log, Logs, Remark, Seats};
-use consistory_scene::{Arg, LogContent, Text, Tone, text};
+use consistory_scene::{LogContent, Text, Tone, text};
 
 const SOURCE: LogSource<MultiPaxos> = LogSource {
     index_word: "multi-paxos.diagram.slot",
     epoch_word: "multi-paxos.diagram.round",
-    indices: |world, id| {
-        let last_slot = log_of(world, id).map_or(0, |(log, _)| log.last());
-        1..last_slot + 1
-    },
+    indices: |world, id| 1..1 + log_of(world, id).map_or(0, |(log, _)| log.last()),
     entry: |world, id, slot| {
         let (log, _) = log_of(world, id)?;
-        let proposal = log.proposal(slot)?;
-        Some(
-            entry(SlotEntry { slot, ballot: proposal.ballot, command: proposal.command })
-                .committed(log.is_chosen(slot)),
-        )
+        Some(entry(log.entry(slot)?).committed(log.is_chosen(slot)))
     },
 };
 
@@ -57,11 +50,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, MultiPaxos>) -> Diagram {
 }
 
 fn entry(SlotEntry { slot, ballot, command }: SlotEntry) -> diagram::DrawnEntry {
-    let operation = match command {
-        Command::NoOp => None,
-        Command::Client { op, .. } | Command::Given(op) => Some(op.label()),
-    };
-    log_diagram::entry(slot, operation, ballot.round, ROUND)
+    log_diagram::entry(slot, command.op().map(|op| op.label()), ballot.round, ROUND)
 }
 
 /// Returns the names of the two phases with the current one in bold, and the number of commands that the leader has
@@ -86,19 +75,11 @@ fn seats(world: &World<MultiPaxos>, logs: &Logs, log: &Log) -> Option<Seats> {
         Role::Follower => None,
         Role::Candidate { promises, .. } => {
             let tone = Tone::nth(node.promised.round.into());
-            Some(log_diagram::seats(
-                log.id,
-                promises.nodes(),
-                quorum(world),
-                tone,
-                Text::key("multi-paxos.diagram.promises"),
-            ))
+            let label = Text::key("multi-paxos.diagram.promises");
+            Some(log_diagram::seats(log.id, promises.nodes(), quorum(world), tone, label))
         }
         Role::Leader(state) => {
-            let open_slots = &state.flight;
-            let Some((slot, accepted)) = open_slots.first_key_value() else {
-                return chosen_seats(world, logs, log);
-            };
+            let Some((slot, accepted)) = state.flight.first_key_value() else { return chosen_seats(world, logs, log) };
             if let Some(promises) = new_leader_seats(world, logs, log.id, node.promised) {
                 return Some(promises);
             }
@@ -173,7 +154,7 @@ fn facts(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Remark> {
 }
 
 fn with_ballot(key: &'static str, ballot: Ballot) -> Text {
-    text!(key, round = number(ballot.round), node = ballot.node)
+    text!(key, round = number(ballot.round), node = ballot.proposer)
 }
 
 /// Returns the sentence below the diagram. `proposer` is the candidate or leader with the highest ballot.
@@ -198,10 +179,10 @@ pub(super) fn note(world: &World<MultiPaxos>, proposer: Option<(ProcessId, &Node
     let command = |id| proposal_at(world, id, prefix).map(|proposal| proposal.command);
     let first_open_slot = node.leader_state().and_then(|state| state.flight.first_key_value());
     match first_open_slot {
-        Some((slot, accepted)) if prefix == 0 => {
-            slot_text("multi-paxos.diagram.first_pending", *slot, &accepted.to_vec())
+        Some((slot, accepted)) => {
+            let key = if prefix == 0 { "multi-paxos.diagram.first_pending" } else { "multi-paxos.diagram.pending" };
+            slot_text(key, *slot, &accepted.to_vec())
         }
-        Some((slot, accepted)) => slot_text("multi-paxos.diagram.pending", *slot, &accepted.to_vec()),
         // Nothing has been proposed yet. The sentence for this case ignores the slot and the list of nodes.
         None if prefix == 0 => slot_text("multi-paxos.diagram.ready", 0, &[]),
         None => {
@@ -245,15 +226,11 @@ pub(super) fn message_label(message: &Message) -> Text {
             text!("multi-paxos.diagram.prepare", round = number(ballot.round), slot = number(*from))
         }
         Message::Promise { ballot, accepted, .. } => match accepted.last().map(|reported| reported.command) {
-            Some(command) => {
-                text!("multi-paxos.diagram.reports", command = command_text(command))
-            }
+            Some(command) => text!("multi-paxos.diagram.reports", command = command_text(command)),
             None => with_ballot("multi-paxos.diagram.promise", *ballot),
         },
         Message::Nack { promised, .. } => with_ballot("multi-paxos.diagram.nack", *promised),
-        Message::Accept { entry, .. } => {
-            text!("multi-paxos.diagram.accept", proposal = command_text(entry.command))
-        }
+        Message::Accept { entry, .. } => text!("multi-paxos.diagram.accept", proposal = command_text(entry.command)),
         Message::Accepted { slot, .. } => slots("Accepted", *slot, *slot),
         Message::Heartbeat { .. } => Text::key("multi-paxos.diagram.heartbeat"),
         Message::HeartbeatReply { .. } => Text::key("multi-paxos.diagram.lease_granted"),
@@ -280,10 +257,8 @@ fn ballot_fact(world: &World<MultiPaxos>, heading: &'static str, slot: u32, ball
         Some(proposal) => command_text(proposal.command),
         None => Text::key("multi-paxos.conflict.overwritten"),
     };
-    let mut side = fact(heading, nested(value));
-    for holder in nodes(world).filter(|id| accepted_by(*id).is_some()) {
-        side = side.shown_by(entry_key(holder, slot));
-    }
+    let holders = nodes(world).filter(|id| accepted_by(*id).is_some());
+    let side = holders.map(|id| entry_key(id, slot)).fold(fact(heading, nested(value)), Fact::shown_by);
     side.with("ballot", nested(brief_ballot(ballot))).tone(Tone::nth(ballot.round.into()))
 }
 
@@ -295,10 +270,7 @@ pub(super) fn violation(world: &World<MultiPaxos>, violation: &Violation) -> Opt
     // The monitor records the details of each violation. They are wrapped in `Unhashed`.
     let evidence = monitor.evidence.0;
     // Returns a sentence with two ballots as its arguments `one` and `other`.
-    let about_ballots = |key, one, other| {
-        let argument = |ballot| Arg::Text(Box::new(brief_ballot(ballot)));
-        node_text(key, id).with("one", argument(one)).with("other", argument(other))
-    };
+    let about_ballots = |key, one, other| text!(key, node = id, one = brief_ballot(one), other = brief_ballot(other));
     // Returns an alert that contrasts the command chosen for a slot with a rival command from another ballot.
     let slot_conflict = |key, slot, chosen_ballot, rival_ballot, rival_heading| {
         let holders = nodes(world).filter(|id| proposal_at(world, *id, slot).is_some());
@@ -318,14 +290,8 @@ pub(super) fn violation(world: &World<MultiPaxos>, violation: &Violation) -> Opt
         }
         properties::CHOSEN_IS_STABLE => {
             let slot = evidence.unstable?;
-            let (chosen_ballot, rival_ballot) = monitor.slots.conflict(slot)?;
-            slot_conflict(
-                "multi-paxos.diagram.unstable",
-                slot,
-                chosen_ballot,
-                rival_ballot,
-                "multi-paxos.conflict.accepted",
-            )
+            let (chosen, rival) = monitor.slots.conflict(slot)?;
+            slot_conflict("multi-paxos.diagram.unstable", slot, chosen, rival, "multi-paxos.conflict.accepted")
         }
         properties::STATE_MACHINE_SAFETY => {
             SOURCE.applied(world, &monitor.applied, ["multi-paxos.diagram.applied_differently", APPLIED_TWICE])?
@@ -357,6 +323,5 @@ pub(super) fn violation(world: &World<MultiPaxos>, violation: &Violation) -> Opt
 
 /// Returns the quorum size that the nodes use.
 fn quorum(world: &World<MultiPaxos>) -> usize {
-    let majority = usize::from(world.node_count() / 2 + 1);
-    if has_mutant(world, super::mutants::Mutant::SmallQuorum) { (majority - 1).max(1) } else { majority }
+    Node::quorum_of(world.node_count(), has_mutant(world, super::Mutant::SmallQuorum))
 }

@@ -1,20 +1,19 @@
 //! Phase 1: a candidate collects promises for one ballot in all slots at once, then re-proposes what the acceptors
 //! report.
 
-use super::ballot::Ballot;
 use super::log::{Command, Proposal, SlotEntry};
 use super::message::Message;
-use super::mutants::Mutant;
-use super::node::{LeaderState, MonitorEvent, Node, Role, ballot_facts, leader_fact, number};
-use super::{MultiPaxos, Timer, why};
-use consistory_kernel::{Cx, Fact, Map, MarkKind, NodeSet, ProcessId, trace};
+use super::node::{LeaderState, MonitorEvent, Node, Role, ballot_facts, leader_fact};
+use super::{Cx, Mutant, Timer, why};
+use crate::ballot::Ballot;
+use consistory_kernel::{Fact, Map, MarkKind, NodeSet, ProcessId, trace};
 use consistory_protocol_api::decisions::because;
 use std::collections::VecDeque;
 
 impl Node {
     /// Handles an election timeout, whether it elapsed or was forced. A node that has granted a lease postpones its
     /// campaign, since its own promise would count toward the majority.
-    pub(super) fn on_election_timeout(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+    pub(super) fn on_election_timeout(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "election-timeout");
         if self.bound {
             trace!(cx, "postpone");
@@ -29,24 +28,20 @@ impl Node {
     }
 
     /// Starts a ballot higher than any that this node knows of, and promises it locally.
-    pub(super) fn campaign(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+    pub(super) fn campaign(&mut self, cx: &mut Cx<'_>) {
         let me = cx.me();
-        let ballot = Ballot { round: self.highest.round.saturating_add(1), node: me };
+        let ballot = Ballot { round: self.highest.round.saturating_add(1), proposer: me };
         because(cx, || why::campaigns(cx, self, ballot));
         self.leader = None;
         self.eager = false;
         self.promise(cx, ballot);
         let from = self.log.prefix() + 1;
         trace!(cx, "campaign", ballot.round, me, from);
-        let own = self.log.entries_from(from);
-        let reported = own
-            .iter()
-            .filter(|_| !cx.has_mutant(Mutant::SkipOwnLog))
-            .map(|entry| (entry.slot, entry.proposal()))
-            .collect();
+        let own = if cx.has_mutant(Mutant::SkipOwnLog) { Vec::new() } else { self.log.entries_from(from) };
+        let reported = own.iter().map(|entry| (entry.slot, entry.proposal())).collect();
         self.role = Role::Candidate { from, promises: NodeSet::single(me), reported };
         Self::reset_election_timer(cx);
-        let facts = [("round", number(ballot.round)), ("slot", number(from))];
+        let facts = [("round", Fact::count(ballot.round)), ("slot", Fact::count(from))];
         cx.mark(MarkKind::Milestone, "multi-paxos.election", &facts);
         if Self::quorum(cx) == 1 {
             self.become_leader(cx);
@@ -56,19 +51,18 @@ impl Node {
     }
 
     /// Sends `Prepare` to the nodes that have not promised yet, and schedules a retry after one heartbeat interval.
-    pub(super) fn send_prepares(&self, cx: &mut Cx<'_, MultiPaxos>) {
+    pub(super) fn send_prepares(&self, cx: &mut Cx<'_>) {
         let Role::Candidate { from, promises, .. } = &self.role else { return };
         for peer in cx.peers().filter(|peer| !promises.contains(*peer)) {
             cx.send(peer, Message::Prepare { ballot: self.promised, from: *from });
         }
-        let retry = cx.config().heartbeat;
-        cx.set_timer(Timer::PrepareRetry, retry..=retry);
+        cx.set_timer_after(Timer::PrepareRetry, cx.config().heartbeat);
     }
 
     /// Phase 1b: promises the ballot, unless a higher one is promised or a lease is still in effect.
-    pub(super) fn on_prepare(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, ballot: Ballot, first: u32) {
+    pub(super) fn on_prepare(&mut self, cx: &mut Cx<'_>, from: ProcessId, ballot: Ballot, first: u32) {
         trace!(cx, "on-prepare", from);
-        trace!(cx, "prepare-check", ballot.round, ballot.node, self.promised.round, self.promised.owner());
+        trace!(cx, "prepare-check", ballot.round, ballot.proposer, self.promised.round, self.promised.owner());
         if ballot < self.promised {
             trace!(cx, "prepare-reject");
             self.reject(cx, from, ballot);
@@ -92,7 +86,7 @@ impl Node {
         Self::reset_election_timer(cx);
         let accepted = self.log.entries_from(first);
         let reported = u32::try_from(accepted.len()).unwrap_or(u32::MAX);
-        let facts = [candidate, round, ("slot", number(first)), ("count", number(reported))];
+        let facts = [candidate, round, ("slot", Fact::count(first)), ("count", Fact::count(reported))];
         trace!(cx, "promise", reported);
         because(cx, || why::promises(ballot, first, reported));
         cx.note("multi-paxos.promises", &facts);
@@ -102,7 +96,7 @@ impl Node {
     /// Counts a promise, and keeps the reported proposal with the highest ballot for each slot.
     pub(super) fn on_promise(
         &mut self,
-        cx: &mut Cx<'_, MultiPaxos>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         ballot: Ballot,
         chosen: u32,
@@ -136,10 +130,10 @@ impl Node {
     }
 
     /// Handles a `Nack`: an acceptor has promised a higher ballot, so this node abandons its own.
-    pub(super) fn on_nack(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, refused: Ballot, promised: Ballot) {
-        trace!(cx, "nack", promised.round, promised.node);
+    pub(super) fn on_nack(&mut self, cx: &mut Cx<'_>, from: ProcessId, refused: Ballot, promised: Ballot) {
+        trace!(cx, "nack", promised.round, promised.proposer);
         self.highest = self.highest.max(promised);
-        if refused == self.promised && refused.node == cx.me() && promised > refused {
+        if refused == self.promised && refused.proposer == cx.me() && promised > refused {
             trace!(cx, "preempted");
             self.step_down(cx, from, promised);
             if self.leader == Some(cx.me()) {
@@ -149,17 +143,17 @@ impl Node {
     }
 
     /// Rejects a ballot that is too low, and reports the promised one.
-    pub(super) fn reject(&self, cx: &mut Cx<'_, MultiPaxos>, sender: ProcessId, refused: Ballot) {
+    pub(super) fn reject(&self, cx: &mut Cx<'_>, sender: ProcessId, refused: Ballot) {
         let [_, owner] = ballot_facts(self.promised);
-        let current = ("current", number(self.promised.round));
-        let facts = [("sender", Fact::Process(sender)), ("round", number(refused.round)), current, owner];
+        let current = ("current", Fact::count(self.promised.round));
+        let facts = [("sender", Fact::Process(sender)), ("round", Fact::count(refused.round)), current, owner];
         cx.note("multi-paxos.refuses", &facts);
         because(cx, || why::rejects(refused, self.promised));
         cx.send(sender, Message::Nack { refused, promised: self.promised });
     }
 
     /// Becomes leader once a majority has promised, which completes phase 1 for every slot.
-    fn become_leader(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+    fn become_leader(&mut self, cx: &mut Cx<'_>) {
         let Role::Candidate { promises, reported, .. } = core::mem::replace(&mut self.role, Role::Follower) else {
             return;
         };
@@ -179,7 +173,7 @@ impl Node {
             holes: Vec::new(),
         });
         self.leader = Some(cx.me());
-        let facts = [("round", number(self.promised.round)), ("slot", number(last + 1))];
+        let facts = [("round", Fact::count(self.promised.round)), ("slot", Fact::count(last + 1))];
         cx.mark(MarkKind::Leader, "multi-paxos.leader", &facts);
         trace!(cx, "elected");
         self.recover(cx, last, &reported);
@@ -187,9 +181,8 @@ impl Node {
     }
 
     /// Re-proposes the highest-ballot value in each slot where a value may have been chosen, then fills the holes.
-    fn recover(&mut self, cx: &mut Cx<'_, MultiPaxos>, last: u32, reported: &Map<u32, Proposal>) {
-        let open = (self.log.prefix() + 1..=last).filter(|slot| !self.log.is_chosen(*slot));
-        let open: Vec<u32> = open.collect();
+    fn recover(&mut self, cx: &mut Cx<'_>, last: u32, reported: &Map<u32, Proposal>) {
+        let open: Vec<u32> = (self.log.prefix() + 1..=last).filter(|slot| !self.log.is_chosen(*slot)).collect();
         let mut holes = Vec::new();
         for slot in open {
             let own = self.log.proposal(slot);
@@ -199,12 +192,12 @@ impl Node {
                 holes.push(slot);
                 continue;
             };
-            if ballot.node != cx.me() {
+            if ballot.proposer != cx.me() {
                 self.happened.push(MonitorEvent::Adopted);
             }
             let [round, owner] = ballot_facts(ballot);
-            cx.note("multi-paxos.adopts", &[("slot", number(slot)), round, owner]);
-            trace!(cx, "adopt", slot, ballot.round, ballot.node);
+            cx.note("multi-paxos.adopts", &[("slot", Fact::count(slot)), round, owner]);
+            trace!(cx, "adopt", slot, ballot.round, ballot.proposer);
             let is_renumbered = cx.has_mutant(Mutant::RenumberAdopted);
             self.propose_at(cx, slot, if is_renumbered { renumbered(command) } else { command });
         }
@@ -217,7 +210,7 @@ impl Node {
 
     /// "We let it fill the gap immediately by proposing, as commands 136 and 137, a special no-op command that leaves
     /// the state unchanged" (Paxos Made Simple, §3).
-    fn fill_hole(&mut self, cx: &mut Cx<'_, MultiPaxos>, slot: u32) {
+    fn fill_hole(&mut self, cx: &mut Cx<'_>, slot: u32) {
         if cx.has_mutant(Mutant::SkipGap) {
             if let Role::Leader(state) = &mut self.role {
                 state.holes.push(slot);
@@ -225,7 +218,7 @@ impl Node {
             return;
         }
         trace!(cx, "fill-gap", slot);
-        cx.note("multi-paxos.fills", &[("slot", number(slot)), ("round", number(self.promised.round))]);
+        cx.note("multi-paxos.fills", &[("slot", Fact::count(slot)), ("round", Fact::count(self.promised.round))]);
         self.propose_at(cx, slot, Command::NoOp);
     }
 }

@@ -4,13 +4,12 @@
 //! piggybacks the end of its chosen prefix on its messages. A node that accepted the leader's own proposal in one of
 //! those slots has the chosen value. A node with no proposal there, or one from an older ballot, requests the entry.
 
-use super::ballot::Ballot;
 use super::log::{Command, SlotEntry};
 use super::message::Message;
-use super::mutants::Mutant;
-use super::node::{MonitorEvent, Node, number};
-use super::{MultiPaxos, Timer, why};
-use consistory_kernel::{Cx, Digest, Fact, ProcessId, Response, trace};
+use super::node::{MonitorEvent, Node};
+use super::{Cx, Mutant, Timer, why};
+use crate::ballot::Ballot;
+use consistory_kernel::{Digest, Fact, ProcessId, Response, trace};
 use consistory_protocol_api::decisions::because;
 use core::hash::Hash;
 
@@ -26,13 +25,13 @@ impl Node {
     }
 
     /// Learns from the leader of `ballot` that all slots up to `chosen` are chosen.
-    pub(super) fn learn_up_to(&mut self, cx: &mut Cx<'_, MultiPaxos>, ballot: Ballot, chosen: u32) {
+    pub(super) fn learn_up_to(&mut self, cx: &mut Cx<'_>, ballot: Ballot, chosen: u32) {
         trace!(cx, "learn", chosen);
         self.heard = self.heard.max(chosen);
         let any_ballot = cx.has_mutant(Mutant::LearnAnyBallot);
         for slot in self.log.prefix() + 1..=chosen.min(self.log.last()) {
             let Some(stored) = self.log.entry(slot) else { continue };
-            trace!(cx, "same-ballot", stored.ballot.round, stored.ballot.node, ballot.round, ballot.node);
+            trace!(cx, "same-ballot", stored.ballot.round, stored.ballot.proposer, ballot.round, ballot.proposer);
             // The leader proposed only one value in this slot and ballot, so an accepted proposal of that ballot has
             // the chosen value.
             if stored.ballot == ballot || any_ballot {
@@ -48,7 +47,7 @@ impl Node {
     }
 
     /// Requests the missing chosen entries from the leader, one batch at a time.
-    fn maybe_catch_up(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+    fn maybe_catch_up(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "may-catch-up");
         let first = self.log.prefix() + 1;
         let Some(leader) = self.leader.filter(|leader| *leader != cx.me()) else { return };
@@ -57,21 +56,21 @@ impl Node {
         }
         self.fetching = true;
         trace!(cx, "catch-up", first, self.heard);
-        let facts = [("slot", number(first)), ("last", number(self.heard)), ("leader", Fact::Process(leader))];
+        let facts =
+            [("slot", Fact::count(first)), ("last", Fact::count(self.heard)), ("leader", Fact::Process(leader))];
         cx.note("multi-paxos.catches_up", &facts);
         cx.send(leader, Message::CatchUp { from: first, to: self.heard });
-        let retry = cx.config().heartbeat;
-        cx.set_timer(Timer::CatchUp, retry..=retry);
+        cx.set_timer_after(Timer::CatchUp, cx.config().heartbeat);
     }
 
     /// Retries a catch-up request with the current leader.
-    pub(super) fn on_catch_up_timer(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+    pub(super) fn on_catch_up_timer(&mut self, cx: &mut Cx<'_>) {
         self.fetching = false;
         self.maybe_catch_up(cx);
     }
 
     /// Responds to a catch-up request with up to one batch of chosen entries.
-    pub(super) fn on_catch_up(&self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, first: u32, last: u32) {
+    pub(super) fn on_catch_up(&self, cx: &mut Cx<'_>, from: ProcessId, first: u32, last: u32) {
         trace!(cx, "on-catch-up");
         let entries = self.log.chosen_between(first, last, cx.config().batch);
         if !entries.is_empty() {
@@ -82,7 +81,7 @@ impl Node {
 
     /// Handles a catch-up response. Chosen values are final, so any sender will do. Leaders and candidates ignore the
     /// response, because they recover through phase 1.
-    pub(super) fn on_chosen(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, entries: &[SlotEntry]) {
+    pub(super) fn on_chosen(&mut self, cx: &mut Cx<'_>, from: ProcessId, entries: &[SlotEntry]) {
         trace!(cx, "on-chosen", entries.len());
         if self.is_leader() || self.candidate_ballot().is_some() {
             return;
@@ -100,7 +99,7 @@ impl Node {
             return;
         }
         self.apply_chosen(cx);
-        let facts = [("slot", number(before + 1)), ("last", number(prefix)), ("source", Fact::Process(from))];
+        let facts = [("slot", Fact::count(before + 1)), ("last", Fact::count(prefix)), ("source", Fact::Process(from))];
         cx.note("multi-paxos.learns", &facts);
         because(cx, || why::catches_up(from, before + 1, prefix));
         self.fetching = false;
@@ -112,7 +111,7 @@ impl Node {
     }
 
     /// Applies chosen commands in slot order, stopping at the first slot that is not chosen.
-    pub(super) fn apply_chosen(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+    pub(super) fn apply_chosen(&mut self, cx: &mut Cx<'_>) {
         loop {
             let slot = self.applied + 1;
             let before = self.chain(self.applied);
@@ -142,7 +141,7 @@ impl Node {
     }
 
     /// Executes a command on the store. A leader also responds to the client.
-    pub(super) fn execute(&mut self, cx: &mut Cx<'_, MultiPaxos>, command: Command) {
+    pub(super) fn execute(&mut self, cx: &mut Cx<'_>, command: Command) {
         match command {
             Command::NoOp => {}
             Command::Client { client, serial, op } => {

@@ -8,12 +8,11 @@
 //! Expiry is checked with both a timer and the clock: the timer is unaffected when the clock is set, and the clock is
 //! right when a pause delays the timer.
 
-use super::ballot::Ballot;
 use super::message::Message;
-use super::mutants::Mutant;
 use super::node::{LeaderState, Node};
-use super::{MultiPaxos, Timer, why};
-use consistory_kernel::{Cx, Fact, ProcessId, Time, trace};
+use super::{Cx, Mutant, Timer, why};
+use crate::ballot::Ballot;
+use consistory_kernel::{Fact, ProcessId, Time, trace};
 use consistory_protocol_api::decisions::because;
 use core::cmp::Reverse;
 
@@ -35,27 +34,27 @@ impl LeaderState {
 
 impl Node {
     /// Treats a restarted node as having granted a lease, unless it has never promised a ballot.
-    pub(super) fn assume_lease_granted(&mut self, cx: &mut Cx<'_, MultiPaxos>, promised: Ballot) {
+    pub(super) fn assume_lease_granted(&mut self, cx: &mut Cx<'_>, promised: Ballot) {
         let lease = cx.config().lease;
         if lease > 0 && promised > Ballot::NONE {
             self.bound = true;
-            cx.set_timer(Timer::Grant, lease..=lease);
+            cx.set_timer_after(Timer::Grant, lease);
         }
     }
 
     /// Grants or renews the leader's lease.
-    pub(super) fn grant_lease(&mut self, cx: &mut Cx<'_, MultiPaxos>, leader: ProcessId, ballot: Ballot, stamp: Time) {
+    pub(super) fn grant_lease(&mut self, cx: &mut Cx<'_>, leader: ProcessId, ballot: Ballot, stamp: Time) {
         let lease = cx.config().lease;
         if lease == 0 {
             return;
         }
         self.bound = true;
-        cx.set_timer(Timer::Grant, lease..=lease);
+        cx.set_timer_after(Timer::Grant, lease);
         cx.send(leader, Message::HeartbeatReply { ballot, stamp });
     }
 
     /// Handles the expiry of the granted lease, and starts any campaign that it postponed.
-    pub(super) fn on_grant_expired(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+    pub(super) fn on_grant_expired(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "lease-timeout");
         self.bound = false;
         trace!(cx, "lease-over");
@@ -65,13 +64,7 @@ impl Node {
     }
 
     /// Records a follower's grant. The leader holds the lease as long as a quorum's grants are valid.
-    pub(super) fn on_heartbeat_reply(
-        &mut self,
-        cx: &mut Cx<'_, MultiPaxos>,
-        from: ProcessId,
-        ballot: Ballot,
-        stamp: Time,
-    ) {
+    pub(super) fn on_heartbeat_reply(&mut self, cx: &mut Cx<'_>, from: ProcessId, ballot: Ballot, stamp: Time) {
         trace!(cx, "lease");
         let (clock, current, quorum) = (self.clock, self.promised, Self::quorum(cx));
         let granted = stamp.saturating_add(usable_lease(cx.config().lease));
@@ -87,11 +80,11 @@ impl Node {
         }
         trace!(cx, "extend-lease", Fact::Time(until));
         let left = until - clock;
-        cx.set_timer(Timer::Lease, left..=left);
+        cx.set_timer_after(Timer::Lease, left);
     }
 
     /// Handles the expiry of a lease that was not renewed in time.
-    pub(super) fn on_lease_expired(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+    pub(super) fn on_lease_expired(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "lease-timeout");
         if let Some(state) = self.leader_state_mut() {
             state.leased = false;
@@ -102,12 +95,12 @@ impl Node {
     }
 
     /// Returns whether this node must not promise a new ballot, because it holds the lease or has granted one.
-    pub(super) fn is_lease_active(&self, cx: &Cx<'_, MultiPaxos>) -> bool {
+    pub(super) fn is_lease_active(&self, cx: &Cx<'_>) -> bool {
         self.bound || cx.config().lease > 0 && self.holds_lease(Self::quorum(cx), self.clock)
     }
 
     /// Returns whether this node is a leader that may serve reads locally.
-    pub(super) fn has_lease(&self, cx: &Cx<'_, MultiPaxos>) -> bool {
+    pub(super) fn has_lease(&self, cx: &Cx<'_>) -> bool {
         let ignores_expiry = self.is_leader() && cx.has_mutant(Mutant::IgnoreLeaseExpiry);
         cx.config().lease > 0 && (ignores_expiry || self.holds_lease(Self::quorum(cx), self.clock))
     }

@@ -1,10 +1,10 @@
 //! The log. Slots are numbered from 1, and each has its last accepted proposal and whether it is known to be chosen.
 //! Unlike Raft's log, it may have holes.
 
-use super::ballot::Ballot;
-use consistory_kernel::{Chunks, Digest, ProcessId};
+use crate::ballot::Ballot;
+use consistory_kernel::{Chunks, ProcessId};
+use consistory_protocol_api::blocks::applied_log::digest_of;
 use consistory_protocol_api::blocks::kv::{Key, Op};
-use core::hash::Hash;
 
 /// A command for the state machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -17,7 +17,6 @@ pub(crate) enum Command {
         client: ProcessId,
         /// The client's sequence number for the operation.
         serial: u32,
-        /// The operation.
         op: Op,
     },
     /// An operation in a scenario's initial log. No client waits for it.
@@ -32,16 +31,19 @@ impl Command {
         Self::Given(Op::Write(key, 1_000 * i64::from(round) + i64::from(slot)))
     }
 
+    /// Returns a digest of the command. Equal digests mean equal commands.
+    pub(crate) fn digest(&self) -> u64 {
+        digest_of(self)
+    }
+
+    /// Returns the operation, or `None` for a no-op.
+    pub(crate) fn op(self) -> Option<Op> {
+        if let Self::Client { op, .. } | Self::Given(op) = self { Some(op) } else { None }
+    }
+
     /// Returns whether this is the client's operation with this serial number.
     pub(crate) fn is_request(&self, client: ProcessId, serial: u32) -> bool {
         matches!(*self, Self::Client { client: sender, serial: number, .. } if (sender, number) == (client, serial))
-    }
-
-    /// Returns a digest of the command. Equal digests mean equal commands.
-    pub(crate) fn digest(&self) -> u64 {
-        let mut digest = Digest::default();
-        self.hash(&mut digest);
-        digest.value()
     }
 }
 
@@ -164,7 +166,7 @@ mod tests {
     use consistory_kernel::ProcessId;
 
     fn entry(slot: u32, round: u32) -> SlotEntry {
-        SlotEntry { slot, ballot: Ballot { round, node: ProcessId(0) }, command: Command::given(slot, round) }
+        SlotEntry { slot, ballot: Ballot { round, proposer: ProcessId(0) }, command: Command::given(slot, round) }
     }
 
     fn slots(entries: &[SlotEntry]) -> Vec<u32> {
@@ -200,7 +202,7 @@ mod tests {
         log.accept(entry(1, 1));
         log.accept(entry(1, 3));
         assert_eq!(log.entry(1), Some(entry(1, 3)));
-        log.choose(SlotEntry { ballot: Ballot { round: 2, node: ProcessId(0) }, ..entry(1, 3) });
+        log.choose(SlotEntry { ballot: Ballot { round: 2, proposer: ProcessId(0) }, ..entry(1, 3) });
         assert!(log.is_chosen(1));
         assert_eq!(log.entry(1), Some(entry(1, 3)));
         assert_ne!(Command::given(1, 1).digest(), Command::given(1, 3).digest());

@@ -1,8 +1,8 @@
 //! Messages between nodes: the two phases, rejections, heartbeats and catch-up.
 
-use super::ballot::Ballot;
 use super::log::SlotEntry;
 use super::view::{ballot_text, command_text, last_entries, time_text};
+use crate::ballot::Ballot;
 use consistory_kernel::Time;
 use consistory_protocol_api::Message;
 
@@ -50,10 +50,8 @@ pub(crate) enum Message {
     /// Phase 2b: the proposal is accepted.
     #[message(hollow('A', Circle), bytes = 32)]
     Accepted {
-        /// The proposal's ballot.
         #[field(text = ballot_text(*ballot))]
         ballot: Ballot,
-        /// The proposal's slot.
         #[field]
         slot: u32,
     },

@@ -4,17 +4,16 @@
 //! Redstone, "Paxos Made Live", 2007 (leases, catch-up); van Renesse and Altinbuken, "Paxos Made Moderately Complex",
 //! 2015 (ballots, windows, pre-emption). Every node is replica, proposer, acceptor and learner.
 //!
-//! - [`ballot`] and [`log`] define the data, and [`node`] has the state and the event dispatch.
+//! - [`log`] defines the data, and [`node`] has the state and the event dispatch.
 //! - `election` is phase 1, for all slots at once, and the new leader's recovery.
 //! - `proposing` is phase 2, slot by slot within the window.
 //! - `learning` propagates and applies chosen values.
 //! - `lease` makes local reads safe, and `clients` serves requests.
-//! - [`properties`] checks a run with the help of `slot_tracker`, and [`mutants`] disables rules.
+//! - [`properties`] checks a run with the help of `slot_tracker`, and [`Mutant`] disables rules.
 //! - `view` renders the cluster, and `why` words the decisions.
 //!
 //! Not included: reconfiguration, snapshots and log truncation.
 
-pub(crate) mod ballot;
 mod clients;
 mod diagram;
 mod election;
@@ -22,9 +21,7 @@ mod learning;
 mod lease;
 pub(crate) mod log;
 pub(crate) mod message;
-pub(crate) mod mutants;
 pub(crate) mod node;
-mod oracle;
 pub(crate) mod properties;
 mod proposing;
 mod slot_tracker;
@@ -34,22 +31,23 @@ mod tests;
 mod view;
 mod why;
 
-use ballot::Ballot;
-use consistory_kernel::{Cx, Event, MS, Parameter, Protocol, Time};
-use consistory_protocol_api::Parameters;
+use crate::ballot::Ballot;
+use consistory_kernel::{Event, MS, Parameter, Protocol, Time};
 use consistory_protocol_api::blocks::kv;
+use consistory_protocol_api::{Parameters, mutants};
 use message::Message;
-use mutants::Mutant;
 use node::{Durable, Node};
 use properties::Monitor;
 
 consistory_protocol_api::register!(MultiPaxos);
 
-/// The Multi-Paxos protocol.
+type Cx<'a> = consistory_kernel::Cx<'a, MultiPaxos>;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct MultiPaxos;
 
-/// Parameters, shared by all nodes.
+/// Parameters, shared by all nodes. The defaults are Raft's timeouts, for comparability, and a lease shorter than the
+/// minimum election timeout.
 #[derive(Clone, Debug, PartialEq, Eq, Parameters)]
 #[parameters(prefix = "multi-paxos")]
 pub(crate) struct Config {
@@ -73,15 +71,6 @@ pub(crate) struct Config {
     pub lease: Time,
 }
 
-impl Config {
-    /// Returns the default parameters: Raft's timeouts, for comparability, and a lease shorter than the minimum
-    /// election timeout.
-    pub(crate) fn standard() -> Self {
-        Self::default()
-    }
-}
-
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     /// The election timeout.
@@ -103,7 +92,6 @@ pub(crate) enum Timer {
 pub(crate) enum Directive {
     /// The accepted and chosen entries. The node's promise is raised to at least the highest of their ballots.
     Log(Vec<Span>),
-    /// The promised ballot.
     Promised(Ballot),
 }
 
@@ -127,6 +115,35 @@ pub(crate) struct InitialSlot {
     pub chosen: bool,
 }
 
+mutants! { "multi-paxos.mutant." {
+    /// The promise is forgotten on restart: it is not in stable storage (Paxos Made Simple, §2.5).
+    ForgetPromise = "forget-promise" breaks "promise-kept",
+    /// An acceptor accepts a proposal whose ballot is lower than its promise (against P1a).
+    AcceptLowerBallot = "accept-lower-ballot" breaks "promise-kept",
+    /// A new leader proposes its own values instead of those that were reported to it (against P2c).
+    IgnoreAccepted = "ignore-accepted" breaks "chosen-is-stable",
+    /// An acceptor responds without persisting what it accepted, and so forgets it on restart (against Paxos Made
+    /// Simple, §2.5).
+    ForgetAccepted = "forget-accepted" breaks "chosen-is-stable",
+    /// A quorum is one node too small.
+    SmallQuorum = "small-quorum" breaks "agreement",
+    /// A replica treats every proposal that it accepted up to the chosen index as chosen, regardless of its ballot.
+    LearnAnyBallot = "learn-any-ballot" breaks "agreement",
+    /// A replica applies a chosen slot while an earlier one is still open, and a new leader leaves holes for future
+    /// commands.
+    SkipGap = "skip-gap" breaks "state-machine-safety",
+    /// A new leader re-proposes an adopted command with the next serial number, as if the client had sent it again.
+    RenumberAdopted = "renumber-adopted" breaks "validity",
+    /// A leader serves reads locally even after its lease has expired.
+    IgnoreLeaseExpiry = "ignore-lease-expiry" breaks "fresh-reads",
+    /// A replica applies accepted commands without waiting for them to be chosen.
+    ApplyAccepted = "apply-accepted" breaks "integrity",
+    /// A candidate counts its own promise, but not the proposals in its own log.
+    SkipOwnLog = "skip-own-log" breaks "chosen-is-stable",
+    /// A proposer counts promises for one of its earlier ballots.
+    CountOldPromises = "count-old-promises" breaks "agreement",
+} }
+
 impl Protocol for MultiPaxos {
     type Config = Config;
     type Node = Node;
@@ -141,11 +158,11 @@ impl Protocol for MultiPaxos {
 
     const DECIDED: Option<u8> = Some(properties::CHOSEN);
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
+    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
 
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
+    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
         node.step(cx, event);
     }
 

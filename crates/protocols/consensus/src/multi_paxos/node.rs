@@ -1,11 +1,10 @@
 //! A node's state, the record that each step persists, and the event dispatch.
 
-use super::ballot::Ballot;
 use super::log::{Command, Log, Proposal, SlotEntry};
 use super::message::Message;
-use super::mutants::Mutant;
-use super::{Directive, InitialSlot, MultiPaxos, Timer, why};
-use consistory_kernel::{Chunks, Cx, Event, Fact, Map, MarkKind, NodeSet, ProcessId, Storage, Time, trace};
+use super::{Cx, Directive, InitialSlot, MultiPaxos, Mutant, Timer, why};
+use crate::ballot::Ballot;
+use consistory_kernel::{Chunks, Event, Fact, Map, MarkKind, NodeSet, ProcessId, Storage, Time, trace};
 use consistory_protocol_api::blocks::applied_log::ReceivedRequest;
 use consistory_protocol_api::blocks::kv::{Op, Store};
 use consistory_protocol_api::decisions::because;
@@ -33,12 +32,6 @@ pub(crate) struct Record {
     pub chosen: Vec<SlotEntry>,
 }
 
-impl Record {
-    fn is_forced(&self) -> bool {
-        self.promised.is_some() || !self.accepted.is_empty()
-    }
-}
-
 impl Storage for Durable {
     type Write = Record;
     type Directive = Directive;
@@ -58,7 +51,7 @@ impl Storage for Durable {
             Directive::Log(spans) => {
                 for span in spans {
                     let Some(InitialSlot { round, chosen }) = span.given else { continue };
-                    let ballot = Ballot { round, node: ProcessId(0) };
+                    let ballot = Ballot { round, proposer: ProcessId(0) };
                     self.promised = self.promised.max(ballot);
                     for slot in span.first..=span.last {
                         let entry = SlotEntry { slot, ballot, command: Command::given(slot, round) };
@@ -76,7 +69,7 @@ impl Storage for Durable {
 }
 
 /// A running node: its copy of the persistent state, and the volatile state that a restart resets.
-#[derive(Clone, Debug, Hash)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Node {
     /// The highest promised ballot. For a candidate or leader, this is its own.
     pub promised: Ballot,
@@ -128,10 +121,10 @@ pub(crate) enum MonitorEvent {
     Read,
 }
 
-/// A node's role.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) enum Role {
     /// Acts only as an acceptor and a learner.
+    #[default]
     Follower,
     /// In phase 1.
     Candidate {
@@ -170,7 +163,7 @@ pub(crate) struct LeaderState {
 
 impl Node {
     /// Boots as a follower from stable storage, and applies the entries known to be chosen.
-    pub(super) fn start(cx: &mut Cx<'_, MultiPaxos>, durable: &Durable) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, durable: &Durable) -> Self {
         let promised = if cx.has_mutant(Mutant::ForgetPromise) { Ballot::NONE } else { durable.promised };
         trace!(cx, "start");
         trace!(cx, "load", promised.round, promised.owner());
@@ -178,18 +171,9 @@ impl Node {
             promised,
             highest: durable.promised,
             log: durable.log.clone(),
-            role: Role::Follower,
-            leader: None,
-            applied: 0,
-            chain: Chunks::default(),
-            store: Store::default(),
             heard: durable.log.prefix(),
-            fetching: false,
-            bound: false,
-            eager: false,
             clock: cx.now(),
-            happened: Vec::new(),
-            record: Record::default(),
+            ..Self::default()
         };
         cx.report_epoch(u64::from(promised.round));
         because(cx, || why::starts(promised));
@@ -199,8 +183,7 @@ impl Node {
         node
     }
 
-    /// Handles one event.
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, MultiPaxos>, event: Event<MultiPaxos>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<MultiPaxos>) {
         self.clock = cx.now();
         self.happened.clear();
         match event {
@@ -208,12 +191,12 @@ impl Node {
             Event::Timer(timer) => self.on_timer(cx, timer),
             Event::Client(request) => self.on_request(cx, &request),
         }
-        if self.record.is_forced() {
+        if self.record.promised.is_some() || !self.record.accepted.is_empty() {
             cx.persist(core::mem::take(&mut self.record));
         }
     }
 
-    fn on_message(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, message: Message) {
+    fn on_message(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: Message) {
         match message {
             Message::Prepare { ballot, from: first } => self.on_prepare(cx, from, ballot, first),
             Message::Promise { ballot, chosen, accepted } => self.on_promise(cx, from, ballot, chosen, &accepted),
@@ -227,7 +210,7 @@ impl Node {
         }
     }
 
-    fn on_timer(&mut self, cx: &mut Cx<'_, MultiPaxos>, timer: Timer) {
+    fn on_timer(&mut self, cx: &mut Cx<'_>, timer: Timer) {
         match timer {
             Timer::Election => self.on_election_timeout(cx),
             Timer::Heartbeat => self.send_heartbeat(cx),
@@ -242,13 +225,13 @@ impl Node {
     }
 
     /// Restarts the election timer with a new random timeout.
-    pub(super) fn reset_election_timer(cx: &mut Cx<'_, MultiPaxos>) {
+    pub(super) fn reset_election_timer(cx: &mut Cx<'_>) {
         let (low, high) = cx.config().election_timeout;
         cx.set_timer(Timer::Election, low..=high);
     }
 
     /// Promises a ballot. The promise is persisted before this step's messages are sent.
-    pub(super) fn promise(&mut self, cx: &mut Cx<'_, MultiPaxos>, ballot: Ballot) {
+    pub(super) fn promise(&mut self, cx: &mut Cx<'_>, ballot: Ballot) {
         self.promised = ballot;
         self.highest = self.highest.max(ballot);
         self.record.promised = Some(ballot);
@@ -256,7 +239,7 @@ impl Node {
     }
 
     /// Accepts a proposal. It is persisted before this step's messages are sent.
-    pub(super) fn accept(&mut self, cx: &Cx<'_, MultiPaxos>, entry: SlotEntry) {
+    pub(super) fn accept(&mut self, cx: &Cx<'_>, entry: SlotEntry) {
         self.log.accept(entry);
         self.happened.push(MonitorEvent::Accepted(entry));
         if !cx.has_mutant(Mutant::ForgetAccepted) {
@@ -265,7 +248,7 @@ impl Node {
     }
 
     /// Ends this node's candidacy or leadership, if any, because `sender` reported a higher ballot.
-    pub(super) fn step_down(&mut self, cx: &mut Cx<'_, MultiPaxos>, sender: ProcessId, ballot: Ballot) {
+    pub(super) fn step_down(&mut self, cx: &mut Cx<'_>, sender: ProcessId, ballot: Ballot) {
         let [round, owner] = ballot_facts(ballot);
         let facts = [round, owner, ("because", Fact::Process(sender))];
         if self.role != Role::Follower {
@@ -287,9 +270,13 @@ impl Node {
     }
 
     /// Returns how many nodes must promise or accept.
-    pub(super) fn quorum(cx: &Cx<'_, MultiPaxos>) -> usize {
-        let majority = usize::from(cx.node_count() / 2 + 1);
-        if cx.has_mutant(Mutant::SmallQuorum) { (majority - 1).max(1) } else { majority }
+    pub(super) fn quorum(cx: &Cx<'_>) -> usize {
+        Self::quorum_of(cx.node_count(), cx.has_mutant(Mutant::SmallQuorum))
+    }
+
+    /// Returns the quorum size among `nodes`, with or without [`Mutant::SmallQuorum`].
+    pub(super) fn quorum_of(nodes: u16, is_small: bool) -> usize {
+        usize::from(if is_small { (nodes / 2).max(1) } else { nodes / 2 + 1 })
     }
 
     pub(crate) fn is_leader(&self) -> bool {
@@ -298,25 +285,17 @@ impl Node {
 
     /// Returns the leader's volatile state, or `None` if this node is not the leader.
     pub(crate) fn leader_state(&self) -> Option<&LeaderState> {
-        match &self.role {
-            Role::Leader(state) => Some(state),
-            Role::Follower | Role::Candidate { .. } => None,
-        }
+        if let Role::Leader(state) = &self.role { Some(state) } else { None }
     }
 
     pub(super) fn leader_state_mut(&mut self) -> Option<&mut LeaderState> {
-        match &mut self.role {
-            Role::Leader(state) => Some(state),
-            Role::Follower | Role::Candidate { .. } => None,
-        }
+        if let Role::Leader(state) = &mut self.role { Some(state) } else { None }
     }
 
-    /// Returns this node's ballot if it is a candidate.
     pub(crate) fn candidate_ballot(&self) -> Option<Ballot> {
         matches!(self.role, Role::Candidate { .. }).then_some(self.promised)
     }
 
-    /// Returns this node's ballot if it is the leader.
     pub(crate) fn leader_ballot(&self) -> Option<Ballot> {
         self.is_leader().then_some(self.promised)
     }
@@ -334,10 +313,5 @@ pub(super) fn leader_fact(leader: Option<ProcessId>) -> (&'static str, Fact) {
 
 /// Returns a ballot's round and owner as a note's facts.
 pub(super) fn ballot_facts(ballot: Ballot) -> [(&'static str, Fact); 2] {
-    [("round", number(ballot.round)), ("owner", Fact::Process(ballot.node))]
-}
-
-/// Converts a number to a note's fact.
-pub(super) fn number(value: u32) -> Fact {
-    Fact::Number(i64::from(value))
+    [("round", Fact::count(ballot.round)), ("owner", Fact::Process(ballot.proposer))]
 }

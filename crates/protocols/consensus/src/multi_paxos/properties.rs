@@ -4,17 +4,18 @@
 //! monitor sees all acceptors: a value is chosen the instant a majority has accepted it.
 
 use super::MultiPaxos;
-use super::ballot::Ballot;
 use super::log::{Command, SlotEntry};
 use super::node::{MonitorEvent, Node};
 use super::slot_tracker::{SlotOutcome, SlotTracker};
-use consistory_kernel::{Chunks, Digest, Map, MonitorReport, Observation, Observer, ProcessId, Time};
+use crate::ballot::Ballot;
+use consistory_kernel::{Chunks, Map, MonitorReport, NodeSet, Observer, ProcessId, Time};
 use consistory_protocol_api::blocks::acknowledged_writes::{AcknowledgedWrites, Effect};
-use consistory_protocol_api::blocks::applied_log::{AppliedLog, ReceivedRequest, RequestLog, Unhashed};
+use consistory_protocol_api::blocks::applied_log::{AppliedLog, ReceivedRequest, RequestLog, Unhashed, digest_of};
 use consistory_protocol_api::blocks::kv::Op;
 use consistory_protocol_api::{ConsensusProperty, properties};
 use consistory_scene::Severity;
-use core::hash::Hash;
+
+type Observation<'a> = consistory_kernel::Observation<'a, MultiPaxos>;
 
 const CATCHING_UP: &str = "Chandra et al. 2007";
 const CHOOSING: &str = "Lamport 2001, §2.2";
@@ -129,10 +130,8 @@ struct NodeState {
 
 impl Observer<MultiPaxos> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, MultiPaxos>, report: &mut MonitorReport) {
-        if self.states.len() < world.nodes.len() {
-            self.states.resize(world.nodes.len(), NodeState::default());
-        }
+    fn observe(&mut self, world: &Observation<'_>, report: &mut MonitorReport) {
+        self.states.resize(world.nodes.len(), NodeState::default());
         let me = world.changed;
         let before = core::mem::take(&mut self.states[me.index()]);
         let Some(node) = world.node() else {
@@ -180,7 +179,7 @@ impl Observer<MultiPaxos> for Monitor {
 impl Monitor {
     /// Records the accepted and chosen entries on a booting node's disk, which come from before a crash or from its
     /// initial log.
-    fn on_boot(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, report: &mut MonitorReport) {
+    fn on_boot(&mut self, world: &Observation<'_>, node: &Node, report: &mut MonitorReport) {
         for entry in node.log.entries_from(1) {
             let outcome = self.slots.accept(entry, world.changed, majority(world), world.time);
             self.report_outcome(entry, outcome, world.changed, report);
@@ -193,7 +192,7 @@ impl Monitor {
 
     fn on_event(
         &mut self,
-        world: &Observation<'_, MultiPaxos>,
+        world: &Observation<'_>,
         node: &Node,
         event: MonitorEvent,
         now: &mut NodeState,
@@ -231,7 +230,7 @@ impl Monitor {
     }
 
     /// Checks Agreement and Validity for a learned entry.
-    fn on_learn(&mut self, world: &Observation<'_, MultiPaxos>, entry: SlotEntry, report: &mut MonitorReport) {
+    fn on_learn(&mut self, world: &Observation<'_>, entry: SlotEntry, report: &mut MonitorReport) {
         let me = world.changed;
         if let Command::Client { client, serial, op } = entry.command {
             let is_requested = self.requests.has(&ReceivedRequest { client, serial, op });
@@ -246,11 +245,9 @@ impl Monitor {
                 node.log.is_chosen(entry.slot)
                     && node.log.proposal(entry.slot).is_some_and(|stored| stored.command != entry.command)
             };
-            let other = world.up().find(|(id, node)| *id != me && differs(node));
-            let mut nodes = vec![me];
-            nodes.extend(other.map(|(id, _)| id));
-            nodes.sort_unstable();
-            report.check(AGREEMENT, false, &nodes);
+            let other: NodeSet =
+                world.up().filter(|(id, node)| *id != me && differs(node)).take(1).map(|(id, _)| id).collect();
+            report.check(AGREEMENT, false, &other.with(me).to_vec());
             self.evidence.0.disagreeing.get_or_insert(entry);
         }
         self.report_outcome(entry, outcome, me, report);
@@ -263,13 +260,7 @@ impl Monitor {
     }
 
     /// Counts the ballots started, and those pre-empted by a higher one.
-    fn on_ballot(
-        &mut self,
-        world: &Observation<'_, MultiPaxos>,
-        before: &NodeState,
-        now: &NodeState,
-        report: &mut MonitorReport,
-    ) {
+    fn on_ballot(&mut self, world: &Observation<'_>, before: &NodeState, now: &NodeState, report: &mut MonitorReport) {
         let leader_ballot = now.leader_ballot.filter(|_| now.leader_ballot != before.leader_ballot);
         // A node that is a quorum by itself campaigns and wins in one step.
         let begun = now.candidate_ballot.or(leader_ballot).filter(|ballot| before.candidate_ballot != Some(*ballot));
@@ -294,7 +285,7 @@ impl Monitor {
     }
 
     /// Checks State Machine Safety and Integrity, and records acknowledged writes.
-    fn on_apply(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, from: u32, report: &mut MonitorReport) {
+    fn on_apply(&mut self, world: &Observation<'_>, node: &Node, from: u32, report: &mut MonitorReport) {
         if self.applied.contains(from + 1) {
             report.evaluate(STATE_MACHINE_SAFETY);
         }
@@ -306,11 +297,9 @@ impl Monitor {
             let command = node.log.proposal(slot).map(|stored| stored.command);
             let is_write = matches!(command, Some(Command::Client { op, .. }) if !matches!(op, Op::Read(_)));
             if node.is_leader() {
-                let mut digest = Digest::default();
-                command.hash(&mut digest);
                 let has_written = matches!(command, Some(Command::Client { client, serial, op })
                     if Effect::of(&node.store, client, serial, op) == Effect::Written);
-                self.writes.choose(slot, digest.value(), has_written, report);
+                self.writes.choose(slot, digest_of(&command), has_written, report);
                 if is_write {
                     self.acknowledged = self.acknowledged.max(slot);
                 }
@@ -321,10 +310,8 @@ impl Monitor {
             }
             if let Some(first) = difference.from_first {
                 let holder = world.up().find(|(_, node)| node.chain(slot) == first);
-                let mut nodes = vec![world.changed];
-                nodes.extend(holder.map(|(id, _)| id));
-                nodes.sort_unstable();
-                report.violate(STATE_MACHINE_SAFETY, &nodes);
+                let nodes: NodeSet = holder.map(|(id, _)| id).into_iter().collect();
+                report.violate(STATE_MACHINE_SAFETY, &nodes.with(world.changed).to_vec());
             }
         }
     }
@@ -365,6 +352,6 @@ fn drifts(before: &NodeState, now: &NodeState) -> bool {
     now.clock < before.clock || elapsed.abs_diff(measured) > elapsed / 20 + 2
 }
 
-fn majority(world: &Observation<'_, MultiPaxos>) -> u32 {
+fn majority(world: &Observation<'_>) -> u32 {
     u32::try_from(world.nodes.len() / 2 + 1).unwrap_or(u32::MAX)
 }

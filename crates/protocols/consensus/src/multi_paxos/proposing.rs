@@ -1,18 +1,17 @@
 //! Phase 2: the leader proposes a command in each slot within the window, and a value accepted by a majority is chosen.
 
-use super::ballot::Ballot;
 use super::log::{Command, SlotEntry};
 use super::message::Message;
-use super::mutants::Mutant;
-use super::node::{Node, Role, ballot_facts, number};
-use super::{MultiPaxos, Timer, why};
-use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId, Time, trace};
+use super::node::{Node, Role, ballot_facts};
+use super::{Cx, Mutant, Timer, why};
+use crate::ballot::Ballot;
+use consistory_kernel::{Fact, MarkKind, NodeSet, ProcessId, Time, trace};
 use consistory_protocol_api::blocks::kv::Op;
 use consistory_protocol_api::decisions::because;
 
 impl Node {
     /// Proposes a new command in the next slot, or queues it until the window has room.
-    pub(super) fn propose(&mut self, cx: &mut Cx<'_, MultiPaxos>, command: Command) {
+    pub(super) fn propose(&mut self, cx: &mut Cx<'_>, command: Command) {
         let Role::Leader(state) = &mut self.role else { return };
         state.queue.push_back(command);
         self.propose_queued(cx);
@@ -20,15 +19,15 @@ impl Node {
         if let Role::Leader(state) = &self.role
             && !state.queue.is_empty()
         {
-            let waiting = ("waiting", number(u32::try_from(state.queue.len()).unwrap_or(u32::MAX)));
-            let facts = [waiting, ("window", number(cx.config().window)), ("slot", number(prefix))];
+            let waiting = ("waiting", Fact::count(state.queue.len()));
+            let facts = [waiting, ("window", Fact::count(cx.config().window)), ("slot", Fact::count(prefix))];
             cx.note("multi-paxos.window_full", &facts);
             because(cx, || why::queues(cx, self, command));
         }
     }
 
     /// "It can propose commands i + 1 through i + α after commands 1 through i are chosen" (Paxos Made Simple, §3).
-    fn propose_queued(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+    fn propose_queued(&mut self, cx: &mut Cx<'_>) {
         loop {
             let open = self.log.prefix().saturating_add(cx.config().window);
             let Role::Leader(state) = &mut self.role else { return };
@@ -50,7 +49,7 @@ impl Node {
     }
 
     /// Proposes a command in a slot under the leader's ballot. The leader accepts it first.
-    pub(super) fn propose_at(&mut self, cx: &mut Cx<'_, MultiPaxos>, slot: u32, command: Command) {
+    pub(super) fn propose_at(&mut self, cx: &mut Cx<'_>, slot: u32, command: Command) {
         trace!(cx, "propose", slot);
         let entry = SlotEntry { slot, ballot: self.promised, command };
         self.accept(cx, entry);
@@ -66,10 +65,10 @@ impl Node {
     }
 
     /// Phase 2b: accepts the proposal, unless a higher ballot is promised.
-    pub(super) fn on_accept(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, entry: SlotEntry, chosen: u32) {
+    pub(super) fn on_accept(&mut self, cx: &mut Cx<'_>, from: ProcessId, entry: SlotEntry, chosen: u32) {
         let SlotEntry { slot, ballot, .. } = entry;
         trace!(cx, "on-accept", from, slot);
-        trace!(cx, "accept-check", ballot.round, ballot.node, self.promised.round, self.promised.owner());
+        trace!(cx, "accept-check", ballot.round, ballot.proposer, self.promised.round, self.promised.owner());
         if ballot < self.promised {
             if !cx.has_mutant(Mutant::AcceptLowerBallot) {
                 trace!(cx, "accept-reject");
@@ -88,7 +87,8 @@ impl Node {
         if self.log.proposal(slot).is_none_or(|stored| stored.ballot < ballot) {
             because(cx, || why::accepts(self, entry));
             self.accept(cx, entry);
-            let facts = [("slot", number(slot)), ("round", number(ballot.round)), ("leader", Fact::Process(from))];
+            let facts =
+                [("slot", Fact::count(slot)), ("round", Fact::count(ballot.round)), ("leader", Fact::Process(from))];
             cx.note("multi-paxos.accepts", &facts);
         }
         cx.send(from, Message::Accepted { ballot, slot });
@@ -97,7 +97,7 @@ impl Node {
     }
 
     /// Follows the leader of `ballot`, and promises that ballot if it has not already.
-    fn follow(&mut self, cx: &mut Cx<'_, MultiPaxos>, leader: ProcessId, ballot: Ballot) {
+    fn follow(&mut self, cx: &mut Cx<'_>, leader: ProcessId, ballot: Ballot) {
         if ballot > self.promised {
             self.promise(cx, ballot);
         }
@@ -111,7 +111,7 @@ impl Node {
     }
 
     /// Counts an acceptor's `Accepted` for the current ballot.
-    pub(super) fn on_accepted(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, ballot: Ballot, slot: u32) {
+    pub(super) fn on_accepted(&mut self, cx: &mut Cx<'_>, from: ProcessId, ballot: Ballot, slot: u32) {
         trace!(cx, "on-accepted", from, slot);
         let current = self.promised;
         let Role::Leader(state) = &mut self.role else { return };
@@ -126,17 +126,14 @@ impl Node {
 
     /// Marks a slot as chosen, once a majority has accepted it in one ballot: "the value is chosen when a large enough
     /// set of acceptors have accepted it" (Paxos Made Simple, §2.2).
-    fn choose(&mut self, cx: &mut Cx<'_, MultiPaxos>, slot: u32) {
+    fn choose(&mut self, cx: &mut Cx<'_>, slot: u32) {
         let Role::Leader(state) = &mut self.role else { return };
         let acceptors = state.flight.remove(&slot).unwrap_or(NodeSet::EMPTY);
         let Some(entry) = self.log.entry(slot) else { return };
         self.learn(entry);
         why::report_choice(cx, self, entry, acceptors);
-        cx.mark(
-            MarkKind::Commit,
-            "multi-paxos.chosen",
-            &[("slot", number(slot)), ("round", number(entry.ballot.round))],
-        );
+        let facts = [("slot", Fact::count(slot)), ("round", Fact::count(entry.ballot.round))];
+        cx.mark(MarkKind::Commit, "multi-paxos.chosen", &facts);
         if slot <= self.applied {
             // Only under `SkipGap` can a replica have applied later slots already.
             self.execute(cx, entry.command);
@@ -147,7 +144,7 @@ impl Node {
 
     /// Sends a heartbeat with the end of the chosen prefix. Proposals that were already in flight at the previous
     /// heartbeat are resent to the nodes that have not accepted them.
-    pub(super) fn send_heartbeat(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+    pub(super) fn send_heartbeat(&mut self, cx: &mut Cx<'_>) {
         let (ballot, chosen, stamp) = (self.promised, self.log.prefix(), self.clock);
         let Role::Leader(state) = &mut self.role else { return };
         trace!(cx, "heartbeat", chosen);
@@ -161,21 +158,13 @@ impl Node {
                 cx.send(peer, Message::Accept { entry: *entry, chosen });
             }
         }
-        let heartbeat = cx.config().heartbeat;
-        cx.set_timer(Timer::Heartbeat, heartbeat..=heartbeat);
+        cx.set_timer_after(Timer::Heartbeat, cx.config().heartbeat);
     }
 
     /// Handles a heartbeat: follows the leader, grants the lease, and learns the chosen slots.
-    pub(super) fn on_heartbeat(
-        &mut self,
-        cx: &mut Cx<'_, MultiPaxos>,
-        from: ProcessId,
-        ballot: Ballot,
-        chosen: u32,
-        stamp: Time,
-    ) {
+    pub(super) fn on_heartbeat(&mut self, cx: &mut Cx<'_>, from: ProcessId, ballot: Ballot, chosen: u32, stamp: Time) {
         trace!(cx, "on-heartbeat", from);
-        trace!(cx, "heartbeat-check", ballot.round, ballot.node, self.promised.round, self.promised.owner());
+        trace!(cx, "heartbeat-check", ballot.round, ballot.proposer, self.promised.round, self.promised.owner());
         if ballot < self.promised {
             trace!(cx, "heartbeat-reject");
             self.reject(cx, from, ballot);
@@ -188,23 +177,18 @@ impl Node {
     }
 }
 
-fn note_proposal(cx: &mut Cx<'_, MultiPaxos>, command: Command, slot: u32, ballot: Ballot) {
+fn note_proposal(cx: &mut Cx<'_>, command: Command, slot: u32, ballot: Ballot) {
     let [round, _] = ballot_facts(ballot);
-    let slot = ("slot", number(slot));
+    let slot = ("slot", Fact::count(slot));
     let Command::Client { op, .. } = command else { return };
-    match op {
-        Op::Read(key) => cx.note("multi-paxos.proposes.read", &[slot, round, ("key", key.fact())]),
-        Op::Write(key, value) => {
-            let value = ("value", Fact::Number(value));
-            cx.note("multi-paxos.proposes.write", &[slot, round, ("key", key.fact()), value]);
-        }
+    let (note, key, value) = match op {
+        Op::Read(key) => return cx.note("multi-paxos.proposes.read", &[slot, round, ("key", key.fact())]),
+        Op::Write(key, value) => ("multi-paxos.proposes.write", key, value),
+        Op::Append(key, value) => ("multi-paxos.proposes.append", key, value),
         Op::CompareAndSet(key, old, new) => {
             let (old, new) = (("old", Fact::Number(old)), ("new", Fact::Number(new)));
-            cx.note("multi-paxos.proposes.cas", &[slot, round, ("key", key.fact()), old, new]);
+            return cx.note("multi-paxos.proposes.cas", &[slot, round, ("key", key.fact()), old, new]);
         }
-        Op::Append(key, value) => {
-            let value = ("value", Fact::Number(value));
-            cx.note("multi-paxos.proposes.append", &[slot, round, ("key", key.fact()), value]);
-        }
-    }
+    };
+    cx.note(note, &[slot, round, ("key", key.fact()), ("value", Fact::Number(value))]);
 }

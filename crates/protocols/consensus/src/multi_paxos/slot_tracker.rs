@@ -1,7 +1,7 @@
 //! Tracks what the acceptors have accepted in each slot, and so what is chosen, whether or not any node knows.
 
-use super::ballot::Ballot;
 use super::log::SlotEntry;
+use crate::ballot::Ballot;
 use consistory_kernel::{Chunks, NodeSet, ProcessId, Time};
 
 /// The state of every slot across all acceptors.

@@ -1,19 +1,19 @@
 //! The registry entry of Multi-Paxos: defaults, directives, conditions and metrics.
 
-use super::ballot::Ballot;
-use super::mutants::Mutant;
 use super::node::Node;
-use super::{Config, Directive, InitialSlot, MultiPaxos, Span, oracle, properties, view};
+use super::{Config, Directive, InitialSlot, MultiPaxos, Mutant, Span, properties, view};
+use crate::ballot::Ballot;
 use consistory_kernel::{ProcessId, Setup, World};
+use consistory_protocol_api::blocks::oracle::{converged, require_linearizable, require_linearizable_with_leases};
 use consistory_protocol_api::blocks::replicated_log;
 use consistory_protocol_api::blocks::replicated_log::{ReplicatedLog, leader};
+use consistory_protocol_api::blocks::why::{alive, local_time};
 use consistory_protocol_api::capabilities::{Directives, Testing};
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::SampledMetric;
+use consistory_protocol_api::oracle::{FinalState, OracleError};
 use consistory_protocol_api::settings::{SettingEffect, SettingNotes, initial_disk};
-use consistory_protocol_api::{
-    MutantInfo, Names, Property, Spec, default_setup, folder, forward, names_of, process_name,
-};
+use consistory_protocol_api::{MutantInfo, Names, Property, Spec, default_setup, folder, names_of, process_name};
 
 impl Spec for MultiPaxos {
     folder!("multi-paxos");
@@ -43,7 +43,7 @@ impl Spec for MultiPaxos {
     const TESTING: Testing<Self> = Testing { dispensable: replicated_log::dispensable, ..Testing::DEFAULT };
 
     fn defaults() -> Setup<Self> {
-        default_setup(5, Config::standard())
+        default_setup(5, Config::default())
     }
 
     fn setting_notes(node_count: u16, config: &Config, notes: &mut SettingNotes) {
@@ -58,15 +58,22 @@ impl Spec for MultiPaxos {
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let ["leased", name] = words else { return replicated_log::condition(world, words) };
         let id = names_of(world).parse(0, name)?;
-        let clock = world.process(id).map_or(0, |process| process.local_time(world.time()));
-        Some(world.node(id).is_some_and(|node| node.holds_lease(view::quorum(world), clock)))
+        Some(world.node(id).is_some_and(|node| node.holds_lease(view::quorum(world), local_time(world, id))))
     }
 
     fn eventually(world: &World<Self>, property: usize) -> bool {
         property == usize::from(properties::PROGRESS) && makes_progress(world)
     }
 
-    forward!(oracle => oracle::check);
+    /// Requires that all replicas have the same state, and that a linearization of the operations produces it.
+    fn oracle(state: &FinalState<'_, Self>) -> Result<(), OracleError> {
+        let store = converged(state.nodes().map(|(_, node)| &node.store))?;
+        if state.config().lease == 0 {
+            require_linearizable(state, store)
+        } else {
+            require_linearizable_with_leases(state, store)
+        }
+    }
 
     fn lost_writes(world: &World<Self>) -> Option<u64> {
         Some(world.monitor().writes.lost())
@@ -82,7 +89,7 @@ fn parse_directive(keyword: &str, arguments: &[&str], names: Names) -> Option<Di
         }
         ("promised", [round, node]) => {
             let round = round.parse::<u32>().ok().filter(|round| (1..=ROUND_MAX).contains(round))?;
-            Some(Directive::Promised(Ballot { round, node: names.parse(0, node)? }))
+            Some(Directive::Promised(Ballot { round, proposer: names.parse(0, node)? }))
         }
         _ => None,
     }
@@ -91,7 +98,7 @@ fn parse_directive(keyword: &str, arguments: &[&str], names: Names) -> Option<Di
 fn directive_text(directive: &Directive) -> (&'static str, String) {
     match directive {
         Directive::Log(spans) => ("log", spans.iter().map(span_text).collect::<Vec<_>>().join(" ")),
-        Directive::Promised(Ballot { round, node }) => {
+        Directive::Promised(Ballot { round, proposer: node }) => {
             ("promised", format!("{round} {}", process_name(MultiPaxos::NODES_MAX, *node)))
         }
     }
@@ -142,7 +149,7 @@ impl ReplicatedLog for MultiPaxos {
     }
 
     fn epoch(node: &Node) -> (u32, ProcessId) {
-        (node.promised.round, node.promised.node)
+        (node.promised.round, node.promised.proposer)
     }
 
     fn committed(node: &Node) -> u32 {
@@ -157,8 +164,7 @@ impl ReplicatedLog for MultiPaxos {
 /// Returns whether a majority follows one leader that has no queued or unchosen proposals.
 fn makes_progress(world: &World<MultiPaxos>) -> bool {
     let Some((id, node)) = leader(world) else { return false };
-    let observation = world.observation(ProcessId(0));
-    let followers = observation.up().filter(|(_, other)| other.leader == Some(id) && other.promised == node.promised);
+    let followers = alive(world).filter(|(_, other)| other.leader == Some(id) && other.promised == node.promised);
     let is_queued = node.leader_state().is_some_and(|state| !state.queue.is_empty());
     followers.count() > usize::from(world.node_count() / 2) && node.log.prefix() == node.log.last() && !is_queued
 }

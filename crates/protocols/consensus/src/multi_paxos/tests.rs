@@ -245,7 +245,7 @@ fn a_crashed_node_shows_its_disk() {
 
 #[test]
 fn the_diagram_states_the_quorum_that_is_in_force() {
-    for (mutants, quorum) in [(0, 3), (1 << u8::from(super::mutants::Mutant::SmallQuorum), 2)] {
+    for (mutants, quorum) in [(0, 3), (1 << u8::from(super::Mutant::SmallQuorum), 2)] {
         let run = Run::<MultiPaxos>::with(|setup| setup.mutants = mutants);
         let note = Text::key("multi-paxos.diagram.no_leader").with("quorum", number(quorum));
         assert_eq!(super::diagram::note(&run.world, None), note);

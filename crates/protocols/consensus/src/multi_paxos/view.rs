@@ -1,13 +1,13 @@
 //! Rendering: node cards, message glyphs, inspector fields and the log matrix.
 
-use super::ballot::Ballot;
 use super::log::{Command, Log, SlotEntry};
 use super::message::Message;
 use super::node::{Durable, Node, Role};
 use super::{MultiPaxos, Timer, diagram, why};
+use crate::ballot::Ballot;
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_protocol_api::blocks::cards::{
-    LISTED_ENTRIES_MAX, arc, field, majority_progress, or_dash, plain_card, store_fields, text_field, time_field,
+    LISTED_ENTRIES_MAX, field, majority_progress, or_dash, plain_card, store_fields, text_field, time_field, timer_arc,
     timer_fields,
 };
 use consistory_protocol_api::blocks::log_diagram::LEASE_INTERVAL;
@@ -57,7 +57,7 @@ impl Render for MultiPaxos {
         };
         Card {
             tone: tone(node.promised),
-            badge: badge(node.promised),
+            badge: if node.promised == Ballot::NONE { Text::plain("") } else { ROUND.of(node.promised.round.into()) },
             timer: timer(world, id),
             dots: dots(world, node),
             gauge: gauge(world, node),
@@ -98,7 +98,7 @@ impl Render for MultiPaxos {
     fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
         let names = names_of(world);
         let mut fields = vec![
-            ballot_field("multi-paxos.field.promised", node.promised),
+            text_field("multi-paxos.field.promised", ballot_text(node.promised)),
             field("multi-paxos.field.leader", or_dash(node.leader.map(|leader| names.name(leader)))),
             field("multi-paxos.field.chosen", node.log.prefix()),
             field("multi-paxos.field.applied", node.applied),
@@ -127,13 +127,8 @@ impl Render for MultiPaxos {
             (!state.queue.is_empty()).then(|| (id, vec![Strip::queue(says, cells)]))
         };
         let rows: Vec<_> = alive(world).filter_map(row).collect();
-        (!rows.is_empty()).then(|| Board {
-            exhibits: Vec::new(),
-            says,
-            columns: vec![Text::key("multi-paxos.queue")],
-            rows,
-            left_out: [0, 0],
-        })
+        let columns = vec![Text::key("multi-paxos.queue")];
+        (!rows.is_empty()).then(|| Board { exhibits: Vec::new(), says, columns, rows, left_out: [0, 0] })
     }
 
     fn matrix(world: &World<Self>) -> Option<Matrix> {
@@ -143,7 +138,7 @@ impl Render for MultiPaxos {
             let promised =
                 world.node(id).map(|node| node.promised).or_else(|| world.disk(id).map(|disk| disk.promised));
             let promised = promised.filter(|ballot| *ballot > Ballot::NONE);
-            let promised = promised.map(|ballot| format!("{} {}", ballot.round, names.name(ballot.node)));
+            let promised = promised.map(|ballot| format!("{} {}", ballot.round, names.name(ballot.proposer)));
             let chosen = log.map(|(log, _)| log.prefix());
             (log.map(|(log, applied)| log_cells(log, applied)), [or_dash(promised), or_dash(chosen)])
         };
@@ -155,8 +150,7 @@ impl Render for MultiPaxos {
 /// Returns the timer shown on the card: the election timeout, or else the leader's lease or heartbeat.
 fn timer(world: &World<MultiPaxos>, id: ProcessId) -> Option<TimerArc> {
     let order = [Timer::Election, Timer::Lease, Timer::Heartbeat];
-    let armed = order.iter().find_map(|timer| world.timers(id).iter().find(|armed| armed.timer == *timer))?;
-    Some(arc(timer_key(armed.timer), armed))
+    order.into_iter().find_map(|timer| timer_arc(world, id, timer, timer_key(timer)))
 }
 
 fn timer_key(timer: Timer) -> &'static str {
@@ -193,10 +187,7 @@ fn log_cells(log: &Log, applied: u32) -> LogView<impl Fn(u32) -> Cell> {
 }
 
 pub(super) fn command_text(command: Command) -> Text {
-    match command {
-        Command::NoOp => Text::key("multi-paxos.no_op"),
-        Command::Client { op, .. } | Command::Given(op) => op.caption(),
-    }
+    command.op().map_or_else(|| Text::key("multi-paxos.no_op"), |op| op.caption())
 }
 
 /// Formats entries as slot, round and command. A long list keeps its last entries, which are the ones still open.
@@ -204,10 +195,7 @@ pub(super) fn last_entries(entries: &[SlotEntry]) -> String {
     if entries.is_empty() {
         return "–".to_owned();
     }
-    let text = |entry: &SlotEntry| match entry.command {
-        Command::NoOp => format!("{} ({}) –", entry.slot, entry.ballot.round),
-        Command::Client { op, .. } | Command::Given(op) => format!("{} ({}) {op}", entry.slot, entry.ballot.round),
-    };
+    let text = |entry: &SlotEntry| format!("{} ({}) {}", entry.slot, entry.ballot.round, or_dash(entry.command.op()));
     let hidden = entries.len().saturating_sub(LISTED_ENTRIES_MAX);
     let shown = entries[hidden..].iter().map(text).collect::<Vec<_>>().join(" · ");
     if hidden > 0 { format!("… {shown}") } else { shown }
@@ -228,11 +216,6 @@ fn tone(ballot: Ballot) -> Tone {
     Tone::epoch(u64::from(ballot.round))
 }
 
-/// Returns the round of a promised ballot, for a card.
-fn badge(ballot: Ballot) -> Text {
-    if ballot == Ballot::NONE { Text::plain("") } else { ROUND.of(ballot.round.into()) }
-}
-
 /// Returns the short form of a ballot, such as `2.n1`.
 pub(super) fn brief_ballot(ballot: Ballot) -> Text {
     ballot_with_key("multi-paxos.badge", ballot)
@@ -248,7 +231,7 @@ pub(super) fn ballot_text(ballot: Ballot) -> Text {
 }
 
 fn ballot_with_key(key: &'static str, ballot: Ballot) -> Text {
-    text!(key, round = number(ballot.round), owner = ballot.node)
+    text!(key, round = number(ballot.round), owner = ballot.proposer)
 }
 
 /// Formats a reading of a node's clock.
@@ -256,22 +239,11 @@ pub(super) fn time_text(time: Time) -> Text {
     text!(TIME, time = Arg::Time(time))
 }
 
-fn ballot_field(name: &'static str, ballot: Ballot) -> Field {
-    text_field(name, ballot_text(ballot))
-}
-
 /// Returns a gauge of the leader's in-flight and queued commands against its window, or `None` while it is idle.
 fn gauge(world: &World<MultiPaxos>, node: &Node) -> Option<Gauge> {
     let Role::Leader(state) = &node.role else { return None };
-    let in_flight = state.flight.len();
-    let waiting = state.queue.len();
-    let window = world.config().window;
-    let have = u32::try_from(in_flight + waiting).ok().filter(|have| *have > 0)?;
-    let says = text!("multi-paxos.gauge", flying = number(in_flight), waiting = number(waiting));
-    Some(Gauge {
-        says: says.with("window", number(window)),
-        have,
-        mark: window,
-        of: have.max(window.saturating_mul(2)),
-    })
+    let (flying, waiting, window) = (state.flight.len(), state.queue.len(), world.config().window);
+    let have = u32::try_from(flying + waiting).ok().filter(|have| *have > 0)?;
+    let says = text!("multi-paxos.gauge", flying, waiting, window);
+    Some(Gauge { says, have, mark: window, of: have.max(window.saturating_mul(2)) })
 }

@@ -1,36 +1,27 @@
 //! The decisions that explain a run.
 
-use super::MultiPaxos;
-use super::ballot::Ballot;
 use super::log::{Command, Proposal, SlotEntry};
-use super::mutants::Mutant;
 use super::node::{Node, Role};
 use super::view::{brief_ballot, command_text};
+use super::{Cx, MultiPaxos, Mutant};
 use crate::applied_data::applied_data;
+use crate::ballot::Ballot;
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::kv::{Key, Op};
 use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::decisions::{Decision, because, listed};
-use consistory_scene::{Arg, Text, text};
-
-type Cx<'a> = consistory_kernel::Cx<'a, MultiPaxos>;
+use consistory_scene::{Arg, IntoArg, Text, text};
 
 /// Says what the running nodes have applied.
 pub(super) fn data(world: &World<MultiPaxos>) -> Option<Text> {
     let replicas: Vec<_> = alive(world).map(|(id, node)| (id, node.applied, &node.store)).collect();
-    applied_data(
-        &replicas,
-        ["multi-paxos.why.data.equal", "multi-paxos.why.data.behind", "multi-paxos.why.data.differ"],
-    )
+    let keys = ["multi-paxos.why.data.equal", "multi-paxos.why.data.behind", "multi-paxos.why.data.differ"];
+    applied_data(&replicas, keys)
 }
 
 fn entry_text(key: &'static str, SlotEntry { slot, ballot, command }: SlotEntry) -> Text {
     text!(key, slot, ballot = brief_ballot(ballot), command = command_text(command))
-}
-
-fn with_text(text: Text, name: &'static str, value: Text) -> Text {
-    text.with(name, Arg::Text(Box::new(value)))
 }
 
 fn for_command(decision: Decision, command: Command) -> Decision {
@@ -72,7 +63,7 @@ pub(super) fn campaigns(cx: &Cx<'_>, node: &Node, ballot: Ballot) -> Decision {
 }
 
 pub(super) fn ignores_prepare(ballot: Ballot) -> Decision {
-    Decision::step(text!("multi-paxos.why.ignores_prepare", candidate = ballot.node))
+    Decision::step(text!("multi-paxos.why.ignores_prepare", candidate = ballot.proposer))
 }
 
 pub(super) fn promises(ballot: Ballot, slot: u32, count: u32) -> Decision {
@@ -135,7 +126,7 @@ pub(super) fn proposes(cx: &Cx<'_>, entry: SlotEntry) -> Decision {
 pub(super) fn accepts(node: &Node, entry: SlotEntry) -> Decision {
     let decision = if entry.ballot < node.promised {
         let text = entry_text("multi-paxos.why.accepts.lower", entry);
-        Decision::step(with_text(text, "promised", brief_ballot(node.promised)))
+        Decision::step(text.with("promised", brief_ballot(node.promised).into_arg()))
     } else {
         replaces(node, "multi-paxos.why.replaces", entry)
             .unwrap_or_else(|| Decision::cause(entry_text("multi-paxos.why.accepts", entry)))
@@ -146,8 +137,8 @@ pub(super) fn accepts(node: &Node, entry: SlotEntry) -> Decision {
 /// Returns a step if `entry` is about to overwrite another command.
 fn replaces(node: &Node, key: &'static str, entry: SlotEntry) -> Option<Decision> {
     let old = node.log.proposal(entry.slot).filter(|old| old.command != entry.command)?;
-    let text = with_text(entry_text(key, entry), "old", command_text(old.command));
-    Some(Decision::step(with_text(text, "old_ballot", brief_ballot(old.ballot))))
+    let text = entry_text(key, entry).with("old", command_text(old.command).into_arg());
+    Some(Decision::step(text.with("old_ballot", brief_ballot(old.ballot).into_arg())))
 }
 
 /// Reports that a slot is chosen, and what that means for applying it and the chosen slots after it.
@@ -176,7 +167,7 @@ pub(super) fn report_choice(cx: &Cx<'_>, node: &Node, entry: SlotEntry, acceptor
 
 pub(super) fn learns(cx: &Cx<'_>, entry: SlotEntry, leader_ballot: Ballot) -> Decision {
     let key = if entry.ballot == leader_ballot { "multi-paxos.why.learns" } else { "multi-paxos.why.learns.other" };
-    let decision = Decision::cause(entry_text(key, entry).with("leader", Arg::Process(leader_ballot.node)));
+    let decision = Decision::cause(entry_text(key, entry).with("leader", Arg::Process(leader_ballot.proposer)));
     // It causes no message, so it is for no other node.
     decision.for_peer(cx.me()).on_entry(entry.slot.into()).uses(("chosen", entry.slot))
 }

@@ -1,18 +1,18 @@
 //! The acceptor: promises not to accept lower ballots, and accepts any proposal that breaks no promise ("Paxos Made
 //! Simple", §2.2, P1a).
 
-use super::message::{Ballot, Message, Vote};
-use super::mutants::Mutant;
+use super::message::{Message, Vote};
 use super::node::{MonitorEvent, Node, Write, ballot_facts, other_ballot_facts, vote_facts};
-use super::notes;
-use super::{Learning, Paxos, why};
-use consistory_kernel::{Cx, Fact, ProcessId, trace};
+use super::{Cx, Mutant, notes};
+use super::{Learning, why};
+use crate::ballot::Ballot;
+use consistory_kernel::{Fact, ProcessId, trace};
 use consistory_protocol_api::decisions::because;
 
 impl Node {
     /// Phase 1b: promises to accept no lower ballot, and reports the highest-numbered accepted proposal. The promise is
     /// persisted before the response is sent.
-    pub(super) fn on_prepare(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, ballot: Ballot) {
+    pub(super) fn on_prepare(&mut self, cx: &mut Cx<'_>, from: ProcessId, ballot: Ballot) {
         self.on_ballot(ballot);
         let promised = self.durable.promised;
         trace!(cx, "on-prepare", from);
@@ -44,7 +44,7 @@ impl Node {
 
     /// Phase 2b: accepts the proposal unless a higher ballot is promised, and notifies the learners. The proposal is
     /// persisted before they are notified.
-    pub(super) fn on_accept(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, vote: Vote) {
+    pub(super) fn on_accept(&mut self, cx: &mut Cx<'_>, from: ProcessId, vote: Vote) {
         self.on_ballot(vote.ballot);
         let promised = self.durable.promised;
         trace!(cx, "on-accept", from, vote.value.value);
@@ -83,7 +83,7 @@ impl Node {
 
     /// Notifies the proposer of the higher promise, so that it abandons its ballot: "This is a performance optimization
     /// that does not affect correctness" (§2.2).
-    fn reject(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, ballot: Ballot, note: &'static str) {
+    fn reject(&mut self, cx: &mut Cx<'_>, from: ProcessId, ballot: Ballot, note: &'static str) {
         let promised = self.durable.promised;
         let [round, proposer] = ballot_facts(ballot);
         let [other_round, other_proposer] = other_ballot_facts(promised);
@@ -95,7 +95,7 @@ impl Node {
     }
 
     /// Responds to a learner's poll with the chosen value if it is known, and otherwise with the accepted proposal.
-    pub(super) fn on_ask(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId) {
+    pub(super) fn on_ask(&mut self, cx: &mut Cx<'_>, from: ProcessId) {
         trace!(cx, "on-query", from);
         let response = match (self.learner.decided, self.durable.accepted) {
             (Some(value), _) => Message::Chosen { value, known: self.learner.known },

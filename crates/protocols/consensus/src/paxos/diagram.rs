@@ -3,15 +3,16 @@
 //! What Paxos calls a proposal, a ballot with a value, has the type [`Vote`]. The value is wrapped in a [`Proposal`],
 //! so `vote.value.value` is the proposed number.
 
-use super::message::{Ballot, Message, MessageKind, Vote};
+use super::message::{Message, MessageKind, Vote};
 use super::node::Durable;
 use super::notes;
 use super::proposer::Phase as ProposerPhase;
 use super::roles::{Quorums, Roles};
-use super::view::{badge, ballot_text, tone};
+use super::view::{badge, ballot_text};
 use super::{Learning, Paxos, properties};
-use crate::single_value::{self, Proposal};
-use consistory_kernel::{NodeSet, Payload, ProcessId, Violation, World};
+use crate::ballot::Ballot;
+use crate::single_value::{self, Proposal, tone};
+use consistory_kernel::{NodeSet, ProcessId, Violation, World};
 use consistory_protocol_api::blocks::conflict::{Contradiction, Fact, broken_promise, fact, stated, worded};
 use consistory_protocol_api::blocks::labels::named;
 use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number};
@@ -63,8 +64,7 @@ impl Preparation {
     /// Reconstructs phase 1 of the ballot that the note `start` begins.
     fn new(cx: &DiagramContext<'_, Paxos>, start: PastNote<'_>) -> Option<Self> {
         let ballot = ballot_in(&start, "round", "proposer")?;
-        // Only the kind of this message is needed, so its fields do not matter.
-        let response = Message::Promise { ballot, accepted: None }.kind();
+        let response = MessageKind::Promise as u8;
         let phase = Phase::follow(cx, start, Trace { response, retry: None, ends: PHASE_1_ENDS });
         // The proposer's own acceptor promises in the first step.
         let mut promises: Vec<_> = phase.responses.into_iter().chain([start.step]).filter_map(promise_in).collect();
@@ -170,10 +170,8 @@ fn with_quorums(row: Replicas, world: &World<Paxos>, latest: Option<&Preparation
     if let Some(value) = latest.proposed
         && is_chosen(latest.ballot)
     {
-        return row.quorums(
-            upper,
-            Some(phase_2_bracket(Vote { ballot: latest.ballot, value: Proposal::unattributed(value) })),
-        );
+        let vote = Vote { ballot: latest.ballot, value: Proposal::unattributed(value) };
+        return row.quorums(upper, Some(phase_2_bracket(vote)));
     }
     let is_complete = latest.members().count() >= quorums.phase1;
     let name = latest.text(if is_complete { "paxos.diagram.phase1" } else { "paxos.diagram.received" });
@@ -285,8 +283,8 @@ fn explanation(world: &World<Paxos>, preparation: Option<&Preparation>, quorums:
     let settled = chosen(world).map(|vote| with_vote(Text::key("paxos.diagram.settled"), vote));
     let Some(preparation) = preparation else {
         // The arguments `first` and `second` are the quorum sizes of the two phases.
-        let idle = text!("paxos.diagram.idle", first = number(quorums.phase1));
-        return (settled.unwrap_or_else(|| idle.with("second", number(quorums.phase2))), Tone::Neutral);
+        let idle = text!("paxos.diagram.idle", first = quorums.phase1, second = quorums.phase2);
+        return (settled.unwrap_or(idle), Tone::Neutral);
     };
     let proposed = match (preparation.phase(world), preparation.proposed) {
         (Some(ProposerPhase::Preempted { by }), _) => {

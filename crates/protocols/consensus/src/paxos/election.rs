@@ -7,56 +7,43 @@
 
 use super::message::Message;
 use super::node::Node;
-use super::{Paxos, Timer};
-use consistory_kernel::{Cx, Map, ProcessId, Time, trace};
-
-/// Tracks which proposers appear to be up.
-#[derive(Clone, Debug, Default, Hash)]
-pub(super) struct FailureDetector {
-    /// For each other proposer, when its last heartbeat arrived, on this node's clock.
-    last_heartbeat: Map<ProcessId, Time>,
-}
+use super::{Cx, Timer};
+use consistory_kernel::{ProcessId, Time, trace};
 
 impl Node {
     /// Starts the heartbeats. The other proposers are initially assumed to be up.
-    pub(super) fn start_failure_detector(&mut self, cx: &mut Cx<'_, Paxos>) {
+    pub(super) fn start_failure_detector(&mut self, cx: &mut Cx<'_>) {
         let me = cx.me();
         if !cx.config().distinguished || !self.roles.is_proposer(me) {
             return;
         }
         let now = cx.now();
         let others = self.roles.proposers().filter(|proposer| *proposer != me);
-        self.failure_detector.last_heartbeat = others.map(|proposer| (proposer, now)).collect();
+        self.last_heartbeats = others.map(|proposer| (proposer, now)).collect();
         Self::set_heartbeat_timer(cx);
     }
 
-    fn set_heartbeat_timer(cx: &mut Cx<'_, Paxos>) {
-        let heartbeat = cx.config().heartbeat;
-        cx.set_timer(Timer::Alive, heartbeat..=heartbeat);
+    fn set_heartbeat_timer(cx: &mut Cx<'_>) {
+        cx.set_timer_after(Timer::Alive, cx.config().heartbeat);
     }
 
-    pub(super) fn on_heartbeat_timer(&self, cx: &mut Cx<'_, Paxos>) {
+    pub(super) fn on_heartbeat_timer(&self, cx: &mut Cx<'_>) {
         trace!(cx, "heartbeat");
-        for proposer in self.failure_detector.last_heartbeat.keys() {
+        for proposer in self.last_heartbeats.keys() {
             cx.send(*proposer, Message::Alive);
         }
         Self::set_heartbeat_timer(cx);
     }
 
-    pub(super) fn on_alive(&mut self, cx: &Cx<'_, Paxos>, from: ProcessId) {
-        self.failure_detector.last_heartbeat.insert(from, cx.now());
+    pub(super) fn on_alive(&mut self, cx: &Cx<'_>, from: ProcessId) {
+        self.last_heartbeats.insert(from, cx.now());
     }
 
     /// Returns the node that should issue proposals. Without a distinguished proposer, that is this node.
-    pub(super) fn distinguished_proposer(&self, cx: &Cx<'_, Paxos>) -> ProcessId {
+    pub(super) fn distinguished_proposer(&self, cx: &Cx<'_>) -> ProcessId {
         let (me, now) = (cx.me(), cx.now());
         let seems_up = |last_heartbeat: Time| now.saturating_sub(last_heartbeat) < cx.config().suspect_after;
-        let up = self
-            .failure_detector
-            .last_heartbeat
-            .iter()
-            .filter(|(_, last_heartbeat)| seems_up(**last_heartbeat))
-            .map(|(id, _)| *id);
+        let up = self.last_heartbeats.iter().filter(|(_, arrival)| seems_up(**arrival)).map(|(id, _)| *id);
         up.chain([me]).min().unwrap_or(me)
     }
 }

@@ -5,19 +5,18 @@
 //! the value announces it until the others acknowledge it. Learner state is volatile, so a restarted learner polls
 //! again.
 
-use super::message::{Ballot, Message, Vote};
-use super::mutants::Mutant;
+use super::message::{Message, Vote};
 use super::node::{Node, ballot_facts};
-use super::{Learning, Paxos, Timer, why};
+use super::{Cx, Learning, Mutant, Timer, why};
+use crate::ballot::Ballot;
 use crate::single_value::Proposal;
-use consistory_kernel::{Cx, Fact, Map, MarkKind, NodeSet, ProcessId, trace};
+use consistory_kernel::{Fact, Map, MarkKind, NodeSet, ProcessId, trace};
 use consistory_protocol_api::decisions::because;
 
 /// Maximum number of ballots whose acceptances a learner keeps. It keeps the highest, which carry any value that a
 /// lower one may have chosen.
 const BALLOTS_MAX: usize = 16;
 
-/// A node's learner state.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Learner {
     /// By ballot: the accepted value, and the acceptors known to have accepted it.
@@ -63,7 +62,7 @@ impl Learner {
 
 impl Node {
     /// Handles an `Accepted` message. A value is chosen once a quorum has accepted it in the same ballot.
-    pub(super) fn on_accepted(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, vote: Vote) {
+    pub(super) fn on_accepted(&mut self, cx: &mut Cx<'_>, from: ProcessId, vote: Vote) {
         trace!(cx, "on-accepted", from, vote.ballot.round, vote.ballot.proposer);
         self.count_accepted(from, vote);
         self.learner.asked = self.learner.asked.map(|asked| asked.with(from));
@@ -92,7 +91,7 @@ impl Node {
         }
         trace!(cx, "chosen");
         let [round, proposer] = ballot_facts(vote.ballot);
-        let count = ("count", Fact::Number(i64::from(acceptors.count())));
+        let count = ("count", Fact::count(acceptors.count()));
         let value = ("value", Fact::Number(vote.value.value));
         cx.mark(MarkKind::Commit, "paxos.learns", &[value, round, proposer, count]);
         because(cx, || why::learns(cx, self, vote, acceptors));
@@ -103,7 +102,7 @@ impl Node {
     }
 
     /// Records the chosen value, and responds to the waiting clients.
-    fn decide(&mut self, cx: &mut Cx<'_, Paxos>, value: Proposal) {
+    fn decide(&mut self, cx: &mut Cx<'_>, value: Proposal) {
         trace!(cx, "learn", value.value);
         self.learner.decided = Some(value);
         self.learner.known.insert(cx.me());
@@ -114,7 +113,7 @@ impl Node {
     }
 
     /// Handles another node's announcement of the chosen value.
-    pub(super) fn on_chosen(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, value: Proposal, known: NodeSet) {
+    pub(super) fn on_chosen(&mut self, cx: &mut Cx<'_>, from: ProcessId, value: Proposal, known: NodeSet) {
         trace!(cx, "on-chosen", from);
         if self.learner.decided.is_none() {
             trace!(cx, "told");
@@ -146,7 +145,7 @@ impl Node {
         self.roles.informed().collect::<NodeSet>() - self.learner.known
     }
 
-    fn set_announce_timer(&self, cx: &mut Cx<'_, Paxos>) {
+    fn set_announce_timer(&self, cx: &mut Cx<'_>) {
         if !self.unacknowledged().is_empty() {
             let repeat = cx.config().repeat;
             cx.set_timer(Timer::Tell, repeat..=repeat.saturating_mul(2));
@@ -154,19 +153,19 @@ impl Node {
     }
 
     /// Announces the chosen value again to the nodes that have not acknowledged it.
-    pub(super) fn on_announce_timer(&mut self, cx: &mut Cx<'_, Paxos>) {
+    pub(super) fn on_announce_timer(&mut self, cx: &mut Cx<'_>) {
         if self.learner.decided.is_some() {
             self.announce_chosen(cx);
         }
     }
 
-    fn announce_chosen(&self, cx: &mut Cx<'_, Paxos>) {
+    fn announce_chosen(&self, cx: &mut Cx<'_>) {
         trace!(cx, "announce", self.unacknowledged());
         self.send_chosen(cx, self.unacknowledged());
         self.set_announce_timer(cx);
     }
 
-    fn send_chosen(&self, cx: &mut Cx<'_, Paxos>, to: NodeSet) {
+    fn send_chosen(&self, cx: &mut Cx<'_>, to: NodeSet) {
         let Some(value) = self.learner.decided else { return };
         for other in to.nodes() {
             cx.send(other, Message::Chosen { value, known: self.learner.known });
@@ -174,7 +173,7 @@ impl Node {
     }
 
     /// Schedules a poll, because a value may be chosen. Learning the value cancels the poll.
-    pub(super) fn schedule_poll(&mut self, cx: &mut Cx<'_, Paxos>) {
+    pub(super) fn schedule_poll(&mut self, cx: &mut Cx<'_>) {
         let needs_value = self.roles.is_informed(cx.me()) && self.learner.decided.is_none();
         if needs_value && !self.learner.wonders {
             self.learner.wonders = true;
@@ -182,13 +181,13 @@ impl Node {
         }
     }
 
-    fn set_poll_timer(cx: &mut Cx<'_, Paxos>) {
+    fn set_poll_timer(cx: &mut Cx<'_>) {
         let repeat = cx.config().repeat;
         cx.set_timer(Timer::Ask, repeat..=repeat.saturating_mul(2));
     }
 
     /// Evaluates the responses to the last poll, and polls the acceptors again if needed.
-    pub(super) fn on_poll_timer(&mut self, cx: &mut Cx<'_, Paxos>) {
+    pub(super) fn on_poll_timer(&mut self, cx: &mut Cx<'_>) {
         let me = cx.me();
         if let Some(vote) = self.durable.accepted {
             // This node's own acceptor may have notified only the distinguished learner.
@@ -223,7 +222,7 @@ impl Node {
 
     /// Requests a new ballot when the poll cannot determine whether an accepted value is chosen: the learner "can have
     /// a proposer issue a proposal" (§2.3).
-    fn request_proposal(&mut self, cx: &mut Cx<'_, Paxos>) {
+    fn request_proposal(&mut self, cx: &mut Cx<'_>) {
         let me = cx.me();
         let to = if self.roles.is_proposer(me) {
             self.distinguished_proposer(cx)

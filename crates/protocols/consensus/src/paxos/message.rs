@@ -1,34 +1,9 @@
-//! Ballots, votes, and the messages between nodes.
+//! Votes, and the messages between nodes.
 
+use crate::ballot::Ballot;
 use crate::single_value::Proposal;
-use consistory_kernel::{NodeSet, ProcessId};
+use consistory_kernel::NodeSet;
 use consistory_protocol_api::Message;
-
-/// A proposal number ("Paxos Made Simple", §2.2). Ballots are ordered by round and then by proposer, so no two
-/// proposers share one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct Ballot {
-    /// The round, from 1.
-    pub round: u32,
-    /// The proposer that owns the ballot.
-    pub proposer: ProcessId,
-}
-
-impl Ballot {
-    /// The ballot that is lower than every real one: an acceptor's initial promise.
-    pub(crate) const NONE: Self = Self { round: 0, proposer: ProcessId(0) };
-
-    /// Returns the ballot's proposer, or `None` for [`Ballot::NONE`].
-    pub(super) fn owner(self) -> Option<ProcessId> {
-        (self != Self::NONE).then_some(self.proposer)
-    }
-}
-
-impl Default for Ballot {
-    fn default() -> Self {
-        Self::NONE
-    }
-}
 
 /// An accepted proposal: a ballot and its value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -67,7 +42,6 @@ pub(crate) enum Message {
     Nack {
         /// The rejected ballot.
         ballot: Ballot,
-        /// The promised ballot.
         promised: Ballot,
     },
     /// A learner polls an acceptor for its accepted proposal.

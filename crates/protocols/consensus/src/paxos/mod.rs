@@ -2,10 +2,10 @@
 //!
 //! - [`proposer`] runs the two phases, `acceptor` promises and accepts, and [`learner`] finds out the chosen value.
 //! - `election` selects the distinguished proposer.
-//! - [`message`] defines ballots and messages.
+//! - [`message`] defines votes and messages.
 //! - [`roles`] assigns roles and quorums, following Howard, Malkhi and Spiegelman, "Flexible Paxos", 2016.
 //! - [`node`] combines the roles. Its persistent state is as in §2.5 and in "The Part-Time Parliament", 1998.
-//! - [`properties`] checks a run, [`mutants`] disables rules, `why` words the decisions, and `view` renders the
+//! - [`properties`] checks a run, [`Mutant`] disables rules, `why` words the decisions, and `view` renders the
 //!   cluster.
 //!
 //! The paper leaves message loss open, so two things are added: learners poll the acceptors, and a node that knows the
@@ -16,10 +16,8 @@ mod diagram;
 mod election;
 pub(crate) mod learner;
 pub(crate) mod message;
-pub(crate) mod mutants;
 pub(crate) mod node;
 mod notes;
-mod oracle;
 pub(crate) mod properties;
 pub(crate) mod proposer;
 pub(crate) mod roles;
@@ -30,20 +28,20 @@ mod view;
 mod why;
 
 use crate::single_value::Propose;
-use consistory_kernel::{Cx, Event, MS, Parameter, Protocol, Time, choices};
-use consistory_protocol_api::Parameters;
+use consistory_kernel::{Event, MS, Parameter, Protocol, Time, choices};
+use consistory_protocol_api::{Parameters, mutants};
 use message::Message;
-use mutants::Mutant;
 use node::{Durable, Node};
 use properties::{CHOSEN, Monitor};
 
 consistory_protocol_api::register!(Paxos);
 
-/// The basic Paxos protocol.
+type Cx<'a> = consistory_kernel::Cx<'a, Paxos>;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Paxos;
 
-/// Parameters, shared by all nodes. Those that assign roles are fixed for a run.
+/// Parameters, shared by all nodes. Those that assign roles are fixed for a run. The timeouts suit the default network.
 #[derive(Clone, Debug, PartialEq, Eq, Parameters)]
 #[parameters(prefix = "paxos")]
 pub(crate) struct Config {
@@ -131,7 +129,6 @@ choices! { Backoff {
     Random = "random", "paxos.backoff.random";
 } }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     /// The proposer's next ballot.
@@ -144,13 +141,26 @@ pub(crate) enum Timer {
     Alive,
 }
 
-impl Config {
-    /// Returns the default parameters: all roles on every node, majority quorums, and timeouts that suit the default
-    /// network.
-    pub(crate) fn standard() -> Self {
-        Self::default()
-    }
-}
+mutants! { "paxos.mutant." {
+    /// An acceptor does not persist its promises, and so forgets them on restart.
+    ForgetPromise = "forget-promise" breaks "promise-kept",
+    /// A proposer proposes its own value, whatever the promises report.
+    IgnoreAccepted = "ignore-accepted" breaks "chosen-is-kept",
+    /// An acceptor promises and accepts ballots below the one that it has promised.
+    PromiseBelow = "promise-below" breaks "promise-kept",
+    /// The quorums of both phases are one acceptor short of a majority.
+    NonIntersectingQuorums = "non-intersecting-quorums" breaks "agreement",
+    /// A learner adds up acceptances from different ballots.
+    CountAcrossBallots = "count-across-ballots" breaks "learned-was-chosen",
+    /// Proposers leave their id out of their ballots, so two of them can use the same ballot.
+    SharedBallots = "shared-ballots" breaks "unique-ballots",
+    /// A proposer that is free to choose a value proposes 0, which no client requested.
+    InventValue = "invent-value" breaks "validity",
+    /// A learner treats the last value that any acceptor accepted as chosen.
+    FollowTheLast = "follow-the-last" breaks "integrity",
+    /// A proposer counts promises for one of its earlier ballots.
+    CountOldPromises = "count-old-promises" breaks "chosen-is-kept",
+} }
 
 impl Protocol for Paxos {
     type Config = Config;
@@ -166,11 +176,11 @@ impl Protocol for Paxos {
 
     const DECIDED: Option<u8> = Some(CHOSEN);
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
+    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
 
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
+    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
         node.step(cx, event);
     }
 

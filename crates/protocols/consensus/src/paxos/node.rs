@@ -1,14 +1,13 @@
 //! A node: its persistent state, the state of each of its roles, and the event dispatch.
 
-use super::election::FailureDetector;
 use super::learner::Learner;
-use super::message::{Ballot, Message, Vote};
-use super::mutants::Mutant;
+use super::message::{Message, Vote};
 use super::proposer::Proposer;
 use super::roles::{Quorums, Roles};
-use super::{Paxos, Timer, why};
+use super::{Cx, Mutant, Paxos, Timer, why};
+use crate::ballot::Ballot;
 use crate::single_value::Proposal;
-use consistory_kernel::{Cx, Event, Fact, Map, Never, ProcessId, Storage, trace};
+use consistory_kernel::{Event, Fact, Map, Never, ProcessId, Storage, Time, trace};
 use consistory_protocol_api::decisions::because;
 
 /// Persistent state, which survives a crash ("Paxos Made Simple", §2.5).
@@ -61,14 +60,11 @@ pub(crate) struct Node {
     pub durable: Durable,
     /// The roles of all nodes.
     pub roles: Roles,
-    /// The quorum sizes.
     pub quorums: Quorums,
-    /// The proposer state.
     pub proposer: Proposer,
-    /// The learner state.
     pub learner: Learner,
-    /// Tracks which proposers appear to be up.
-    pub(super) failure_detector: FailureDetector,
+    /// For each other proposer, when its last heartbeat arrived, on this node's clock.
+    pub(super) last_heartbeats: Map<ProcessId, Time>,
     /// The proposals of the clients that are waiting for a response from this node.
     pub waiting: Map<ProcessId, Proposal>,
     /// The events of the last step, for the monitor.
@@ -96,7 +92,7 @@ pub(crate) enum MonitorEvent {
 
 impl Node {
     /// Boots from stable storage.
-    pub(super) fn start(cx: &mut Cx<'_, Paxos>, durable: &Durable) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, durable: &Durable) -> Self {
         trace!(cx, "start");
         trace!(cx, "load", durable.promised.round, durable.promised.owner());
         let roles = Roles::new(cx.node_count(), cx.config());
@@ -111,7 +107,7 @@ impl Node {
             quorums,
             proposer: Proposer::default(),
             learner: Learner::default(),
-            failure_detector: FailureDetector::default(),
+            last_heartbeats: Map::new(),
             waiting: Map::new(),
             did: Vec::new(),
         };
@@ -135,8 +131,7 @@ impl Node {
         node
     }
 
-    /// Handles one event.
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, Paxos>, event: Event<Paxos>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<Paxos>) {
         self.did.clear();
         match event {
             Event::Message { from, message } => self.on_message(cx, from, message),
@@ -148,7 +143,7 @@ impl Node {
         }
     }
 
-    fn on_message(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, message: Message) {
+    fn on_message(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: Message) {
         match message {
             Message::Prepare { ballot } => self.on_prepare(cx, from, ballot),
             Message::Promise { ballot, accepted } => self.on_promise(cx, from, ballot, accepted),
@@ -173,7 +168,7 @@ impl Node {
     }
 
     /// Sends a message. A message to this node itself bypasses the network and is handled immediately.
-    pub(super) fn deliver(&mut self, cx: &mut Cx<'_, Paxos>, to: ProcessId, message: Message) {
+    pub(super) fn deliver(&mut self, cx: &mut Cx<'_>, to: ProcessId, message: Message) {
         if to == cx.me() {
             self.on_message(cx, to, message);
         } else {
@@ -182,7 +177,7 @@ impl Node {
     }
 
     /// Applies a write, and persists it before this step's messages are sent.
-    pub(super) fn persist(&mut self, cx: &mut Cx<'_, Paxos>, write: Write) {
+    pub(super) fn persist(&mut self, cx: &mut Cx<'_>, write: Write) {
         self.durable.write(&write);
         let is_forgotten = matches!(write, Write::Promise(_)) && cx.has_mutant(Mutant::ForgetPromise);
         if !is_forgotten {
@@ -194,12 +189,12 @@ impl Node {
 
 /// Returns a ballot as a note's facts.
 pub(super) fn ballot_facts(ballot: Ballot) -> [(&'static str, Fact); 2] {
-    [("round", Fact::Number(i64::from(ballot.round))), ("proposer", Fact::Process(ballot.proposer))]
+    [("round", Fact::count(ballot.round)), ("proposer", Fact::Process(ballot.proposer))]
 }
 
 /// Returns the facts for a second ballot in the same note.
 pub(super) fn other_ballot_facts(ballot: Ballot) -> [(&'static str, Fact); 2] {
-    [("other_round", Fact::Number(i64::from(ballot.round))), ("other_proposer", Fact::Process(ballot.proposer))]
+    [("other_round", Fact::count(ballot.round)), ("other_proposer", Fact::Process(ballot.proposer))]
 }
 
 /// Returns a proposal as a note's facts.

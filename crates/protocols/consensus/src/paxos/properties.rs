@@ -8,9 +8,10 @@
 //! is based on it.
 
 use super::Paxos;
-use super::message::{Ballot, Vote};
+use super::message::Vote;
 use super::node::{MonitorEvent, Node};
 use super::proposer::Phase;
+use crate::ballot::Ballot;
 use crate::single_value;
 use crate::single_value::{Consensus, DecisionStatus, PropertyIds, Proposal};
 use consistory_kernel::{Chunks, Map, MonitorReport, NodeSet, Observation, Observer, ProcessId, Time};
@@ -68,7 +69,6 @@ pub(crate) struct Monitor {
     tallies: Map<Ballot, Tally>,
 }
 
-/// A chosen value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Chosen {
     /// The ballot in which it was chosen.
@@ -120,17 +120,13 @@ impl Tally {
 impl Observer<Paxos> for Monitor {
     /// Checks the node that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, Paxos>, report: &mut MonitorReport) {
-        if self.states.len() < world.nodes.len() {
-            self.states.resize(world.nodes.len(), NodeState::default());
-        }
+        self.states.resize(world.nodes.len(), NodeState::default());
         let me = world.changed;
         let now = world.time;
         let Some(node) = world.node() else {
             // The last step's write may or may not be lost; the disk will show which on restart.
-            let states = &mut self.states[me.index()];
-            states.is_up = false;
-            states.pending_promise = None;
-            states.attempt = None;
+            let state = &mut self.states[me.index()];
+            *state = NodeState { is_up: false, pending_promise: None, attempt: None, ..*state };
             self.consensus.observe(me, None, now, PROPERTY_IDS, report);
             return;
         };
@@ -294,12 +290,8 @@ impl Monitor {
             let oldest = self.tallies.keys().copied().find(|oldest| Some(*oldest) != chosen);
             oldest.and_then(|oldest| self.tallies.remove(&oldest));
         }
-        self.tallies.entry(ballot).or_insert(Tally {
-            value,
-            is_issued: false,
-            confirmed: NodeSet::EMPTY,
-            unconfirmed: NodeSet::EMPTY,
-        })
+        let empty = Tally { value, is_issued: false, confirmed: NodeSet::EMPTY, unconfirmed: NodeSet::EMPTY };
+        self.tallies.entry(ballot).or_insert(empty)
     }
 
     /// Returns whether `value` is chosen: either as the first value or, after a violation, as any other.

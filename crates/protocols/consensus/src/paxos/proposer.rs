@@ -1,15 +1,14 @@
 //! The proposer: the two phases of a ballot, and retries after a failed one ("Paxos Made Simple", §2.2, §2.4).
 
-use super::message::{Ballot, Message, Vote};
-use super::mutants::Mutant;
+use super::message::{Message, Vote};
 use super::node::{MonitorEvent, Node, Write, ballot_facts, other_ballot_facts, vote_facts};
-use super::notes;
-use super::{Backoff, Paxos, Timer, why};
+use super::{Backoff, Mutant, Paxos, Timer, why};
+use super::{Cx, notes};
+use crate::ballot::Ballot;
 use crate::single_value::{Decided, Proposal, Propose};
-use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId, Request, Response, trace};
+use consistory_kernel::{Fact, MarkKind, NodeSet, ProcessId, Request, Response, trace};
 use consistory_protocol_api::decisions::because;
 
-/// A node's proposer state.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Proposer {
     /// The value to propose if free to choose: the first one received from a client.
@@ -23,9 +22,7 @@ pub(crate) struct Proposer {
 /// A proposer's ballot in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Attempt {
-    /// The ballot number.
     pub ballot: Ballot,
-    /// The ballot's current phase.
     pub phase: Phase,
 }
 
@@ -56,7 +53,7 @@ pub(crate) enum Phase {
 
 impl Node {
     /// Handles a client's proposal, and responds once this node has learned the chosen value.
-    pub(super) fn on_request(&mut self, cx: &mut Cx<'_, Paxos>, request: &Request<Paxos>) {
+    pub(super) fn on_request(&mut self, cx: &mut Cx<'_>, request: &Request<Paxos>) {
         let Request { client, serial, op: Propose(value) } = *request;
         if !self.roles.is_proposer(cx.me()) {
             let to = self.roles.proposer_of(client);
@@ -82,7 +79,7 @@ impl Node {
     }
 
     /// Keeps the first value that this proposer receives, and proposes it unless a ballot is in progress.
-    fn take_value(&mut self, cx: &mut Cx<'_, Paxos>, value: Proposal) {
+    fn take_value(&mut self, cx: &mut Cx<'_>, value: Proposal) {
         self.proposer.own.get_or_insert(value);
         trace!(cx, "keep-own", self.proposer.own.map(|own| own.value));
         if self.proposer.attempt.is_none() {
@@ -94,7 +91,7 @@ impl Node {
     }
 
     /// Starts a ballot, or forwards the value if another node is the distinguished proposer.
-    fn propose_or_forward(&mut self, cx: &mut Cx<'_, Paxos>) {
+    fn propose_or_forward(&mut self, cx: &mut Cx<'_>) {
         let leader = self.distinguished_proposer(cx);
         trace!(cx, "propose");
         if leader == cx.me() {
@@ -116,7 +113,7 @@ impl Node {
     }
 
     /// Handles a value forwarded by another proposer.
-    pub(super) fn on_forward(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, value: Proposal) {
+    pub(super) fn on_forward(&mut self, cx: &mut Cx<'_>, from: ProcessId, value: Proposal) {
         trace!(cx, "request", value.value);
         if let Some(decided) = self.learner.decided {
             trace!(cx, "respond", decided.value);
@@ -127,7 +124,7 @@ impl Node {
     }
 
     /// Handles a learner's request to issue a proposal, from which it will learn the chosen value (§2.3).
-    pub(super) fn on_urge(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId) {
+    pub(super) fn on_urge(&mut self, cx: &mut Cx<'_>, from: ProcessId) {
         if let Some(decided) = self.learner.decided {
             self.deliver(cx, from, Message::Chosen { value: decided, known: self.learner.known });
         } else if self.proposer.attempt.is_none() && self.distinguished_proposer(cx) == cx.me() {
@@ -137,7 +134,7 @@ impl Node {
 
     /// Starts phase 1 with a round higher than any that this node has used or seen. The round is persisted before
     /// `Prepare` is sent, so that no ballot is used twice (§2.5).
-    pub(super) fn begin_ballot(&mut self, cx: &mut Cx<'_, Paxos>) {
+    pub(super) fn begin_ballot(&mut self, cx: &mut Cx<'_>) {
         let round = self.durable.round.max(self.proposer.highest).saturating_add(1);
         self.persist(cx, Write::Round(round));
         self.proposer.highest = round;
@@ -158,7 +155,7 @@ impl Node {
 
     /// Sends a message to all acceptors. This node's own comes last, because its response may start the next phase
     /// immediately.
-    fn send_to_acceptors(&mut self, cx: &mut Cx<'_, Paxos>, message: Message) {
+    fn send_to_acceptors(&mut self, cx: &mut Cx<'_>, message: Message) {
         let me = cx.me();
         for acceptor in self.roles.acceptors().filter(|acceptor| *acceptor != me) {
             cx.send(acceptor, message);
@@ -168,16 +165,16 @@ impl Node {
         }
     }
 
-    fn set_retry_timer(cx: &mut Cx<'_, Paxos>) {
+    fn set_retry_timer(cx: &mut Cx<'_>) {
         let (low, high) = cx.config().retry;
         match cx.config().backoff {
-            Backoff::Fixed => cx.set_timer(Timer::Retry, low..=low),
+            Backoff::Fixed => cx.set_timer_after(Timer::Retry, low),
             Backoff::Random => cx.set_timer(Timer::Retry, low..=high),
         }
     }
 
     /// Retries with a higher ballot after the backoff has elapsed.
-    pub(super) fn on_retry(&mut self, cx: &mut Cx<'_, Paxos>) {
+    pub(super) fn on_retry(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "retry");
         let has_proposal = self.proposer.own.is_some() || self.proposer.attempt.is_some();
         if has_proposal && self.learner.decided.is_none() {
@@ -187,13 +184,7 @@ impl Node {
     }
 
     /// Counts a promise. A quorum of promises reports every proposal that may be chosen in a lower ballot.
-    pub(super) fn on_promise(
-        &mut self,
-        cx: &mut Cx<'_, Paxos>,
-        from: ProcessId,
-        ballot: Ballot,
-        accepted: Option<Vote>,
-    ) {
+    pub(super) fn on_promise(&mut self, cx: &mut Cx<'_>, from: ProcessId, ballot: Ballot, accepted: Option<Vote>) {
         trace!(cx, "on-promise", from);
         let quorum = self.quorums.phase1;
         let Some(attempt) = self.proposer.attempt.as_mut() else { return };
@@ -204,8 +195,7 @@ impl Node {
         let Phase::Prepare { promises, highest } = &mut attempt.phase else { return };
         promises.insert(from);
         *highest = (*highest).max(accepted);
-        let promises = *promises;
-        let highest = *highest;
+        let (promises, highest) = (*promises, *highest);
         trace!(cx, "count-promises", promises.count(), quorum);
         if promises.count() >= quorum {
             self.begin_accept(cx, ballot, highest);
@@ -214,7 +204,7 @@ impl Node {
 
     /// Phase 2: proposes the value of the highest-numbered proposal that the promises report, or the proposer's own if
     /// they report none (P2c).
-    fn begin_accept(&mut self, cx: &mut Cx<'_, Paxos>, ballot: Ballot, highest: Option<Vote>) {
+    fn begin_accept(&mut self, cx: &mut Cx<'_>, ballot: Ballot, highest: Option<Vote>) {
         trace!(cx, "is-reported", highest.map(|vote| vote.value.value));
         let Some((value, adopted)) = self.select_value(cx, ballot, highest) else {
             trace!(cx, "own-value", None::<i64>);
@@ -251,12 +241,7 @@ impl Node {
     }
 
     /// Returns the value to propose and the ballot it is adopted from, or `None` if there is no value.
-    fn select_value(
-        &self,
-        cx: &Cx<'_, Paxos>,
-        ballot: Ballot,
-        highest: Option<Vote>,
-    ) -> Option<(Proposal, Option<Ballot>)> {
+    fn select_value(&self, cx: &Cx<'_>, ballot: Ballot, highest: Option<Vote>) -> Option<(Proposal, Option<Ballot>)> {
         let own = self.proposer.own;
         match highest {
             Some(_) if own.is_some() && cx.has_mutant(Mutant::IgnoreAccepted) => Some((own?, None)),
@@ -271,7 +256,7 @@ impl Node {
     }
 
     /// Handles a `Nack`: abandons the ballot, and makes the next one higher than the acceptor's promise.
-    pub(super) fn on_nack(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, ballot: Ballot, promised: Ballot) {
+    pub(super) fn on_nack(&mut self, cx: &mut Cx<'_>, from: ProcessId, ballot: Ballot, promised: Ballot) {
         trace!(cx, "nack", promised.round, promised.proposer);
         self.proposer.highest = self.proposer.highest.max(promised.round);
         let Some(attempt) = self.proposer.attempt.as_mut().filter(|attempt| attempt.ballot == ballot) else { return };
@@ -296,7 +281,7 @@ impl Node {
     }
 
     /// Stops proposing once the chosen value is known, and responds to the waiting clients.
-    pub(super) fn end_proposals(&mut self, cx: &mut Cx<'_, Paxos>, decided: Proposal) {
+    pub(super) fn end_proposals(&mut self, cx: &mut Cx<'_>, decided: Proposal) {
         self.proposer.attempt = None;
         self.proposer.own = None;
         cx.cancel_timer(Timer::Retry);
@@ -304,7 +289,7 @@ impl Node {
             let delays = cx.message_delays();
             let client = ("client", Fact::Process(requested.client));
             let value = ("value", Fact::Number(decided.value));
-            cx.note("paxos.answers", &[client, value, ("delays", Fact::Number(i64::from(delays)))]);
+            cx.note("paxos.answers", &[client, value, ("delays", Fact::count(delays))]);
             self.did.push(MonitorEvent::Answered(delays));
             respond(cx, requested, decided);
         }
@@ -312,7 +297,7 @@ impl Node {
 }
 
 /// Responds to a client with the chosen value, and whether it is the client's own proposal.
-fn respond(cx: &mut Cx<'_, Paxos>, requested: Proposal, decided: Proposal) {
+fn respond(cx: &mut Cx<'_>, requested: Proposal, decided: Proposal) {
     let reply = Decided { value: decided.value, own: Some(decided == requested) };
     cx.reply(requested.client, requested.serial, Response::Done(reply));
 }

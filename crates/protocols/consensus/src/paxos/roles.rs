@@ -38,17 +38,15 @@ impl Roles {
         if self.are_colocated() {
             return Names::plain(self.nodes);
         }
-        let acceptors = self.nodes - self.proposers - self.learners;
         Names::from_groups(&[
             Group::numbered("p", self.proposers),
-            Group::numbered("a", acceptors),
+            Group::numbered("a", self.acceptor_count()),
             Group::numbered("l", self.learners),
         ])
     }
 
     pub(crate) fn proposers(self) -> impl Iterator<Item = ProcessId> + Clone {
-        let end = if self.are_colocated() { self.nodes } else { self.proposers };
-        (0..end).map(ProcessId)
+        (0..self.proposer_count()).map(ProcessId)
     }
 
     pub(crate) fn acceptors(self) -> impl Iterator<Item = ProcessId> + Clone {
@@ -56,8 +54,7 @@ impl Roles {
     }
 
     pub(crate) fn learners(self) -> impl Iterator<Item = ProcessId> + Clone {
-        let start = if self.are_colocated() { 0 } else { self.nodes - self.learners };
-        (start..self.nodes).map(ProcessId)
+        (self.distinguished_learner().0..self.nodes).map(ProcessId)
     }
 
     /// Returns the nodes that must learn the chosen value: the learners, and the proposers, which respond to clients.
@@ -65,12 +62,10 @@ impl Roles {
         (0..self.nodes).map(ProcessId).filter(move |id| self.is_informed(*id))
     }
 
-    /// Returns whether a node is a proposer.
     pub(crate) fn is_proposer(self, id: ProcessId) -> bool {
         self.are_colocated() || id.0 < self.proposers
     }
 
-    /// Returns whether a node is an acceptor.
     pub(crate) fn is_acceptor(self, id: ProcessId) -> bool {
         (self.proposers..self.nodes - self.learners).contains(&id.0)
     }
@@ -87,17 +82,17 @@ impl Roles {
 
     /// Returns the proposer to which a client is redirected. Clients are spread across the proposers.
     pub(crate) fn proposer_of(self, client: ProcessId) -> ProcessId {
-        let proposers = if self.are_colocated() { self.nodes } else { self.proposers };
-        ProcessId(client.0.saturating_sub(self.nodes) % proposers.max(1))
+        self.nth_proposer(client.0.saturating_sub(self.nodes).into())
     }
 
     /// Returns the proposer with index `turn`, modulo the number of proposers.
     pub(crate) fn nth_proposer(self, turn: u32) -> ProcessId {
-        let proposers = u32::from(if self.are_colocated() { self.nodes } else { self.proposers }).max(1);
-        ProcessId(u16::try_from(turn % proposers).unwrap_or(0))
+        ProcessId(u16::try_from(turn % u32::from(self.proposer_count()).max(1)).unwrap_or(0))
     }
 
-    /// Returns the number of acceptors.
+    fn proposer_count(self) -> u16 {
+        if self.are_colocated() { self.nodes } else { self.proposers }
+    }
     pub(crate) fn acceptor_count(self) -> u16 {
         self.nodes - self.proposers - self.learners
     }

@@ -1,14 +1,16 @@
 //! The registry entry of Paxos: defaults, conditions and metrics.
 
-use super::mutants::Mutant;
 use super::proposer::Phase;
 use super::roles::{Quorums, Roles};
-use super::{Backoff, Config, Paxos, Placement, oracle, properties};
-use consistory_kernel::{ClientPolicy, MS, NodeSet, ProcessId, Setup, World};
+use super::{Backoff, Config, Mutant, Paxos, Placement, properties};
+use crate::oracle::require_decision;
+use consistory_kernel::{ClientPolicy, MS, NodeSet, Setup, World};
+use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::SampledMetric;
+use consistory_protocol_api::oracle::{FinalState, OracleError, require};
 use consistory_protocol_api::settings::SettingNotes;
-use consistory_protocol_api::{MutantInfo, Names, Property, Spec, default_setup, folder, forward, names_of};
+use consistory_protocol_api::{MutantInfo, Names, Property, Spec, default_setup, folder, names_of};
 
 impl Spec for Paxos {
     folder!("paxos");
@@ -35,7 +37,7 @@ impl Spec for Paxos {
         Setup {
             // A client that retries at another proposer proposes the same value there, which is harmless.
             policy: ClientPolicy { retry_after: 1_000 * MS, give_up_after: 4_000 * MS },
-            ..default_setup(5, Config::standard())
+            ..default_setup(5, Config::default())
         }
     }
 
@@ -74,14 +76,13 @@ impl Spec for Paxos {
     /// `preempted n1`, `promised n1 2` (a round), `accepted n1 7` and `round 3`. All but `chosen` consider only running
     /// nodes.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
-        let observation = world.observation(ProcessId(0));
         let names = names_of(world);
         let node = |name: &str| names.parse(0, name).map(|id| world.node(id));
         let phase = |name: &str, predicate: fn(Phase) -> bool| {
             let attempt = node(name)?.and_then(|node| node.proposer.attempt);
             Some(attempt.is_some_and(|attempt| predicate(attempt.phase)))
         };
-        let mut informed = observation.up().filter(|(id, node)| node.roles.is_informed(*id)).map(|(_, node)| node);
+        let mut informed = alive(world).filter(|(id, node)| node.roles.is_informed(*id)).map(|(_, node)| node);
         let holds = match words {
             ["chosen"] => world.monitor().chosen.is_some(),
             ["chosen", value] => {
@@ -104,7 +105,7 @@ impl Spec for Paxos {
             }
             ["round", round] => {
                 let round = round.parse::<u32>().ok()?;
-                observation.up().any(|(_, node)| node.durable.round >= round)
+                alive(world).any(|(_, node)| node.durable.round >= round)
             }
             _ => return None,
         };
@@ -112,11 +113,17 @@ impl Spec for Paxos {
     }
 
     fn eventually(world: &World<Self>, property: usize) -> bool {
-        let observation = world.observation(ProcessId(0));
-        let informed = observation.up().filter(|(id, node)| node.roles.is_informed(*id));
+        let informed = alive(world).filter(|(id, node)| node.roles.is_informed(*id));
         let decided = informed.map(|(_, node)| node.learner.decided.is_some());
         property == usize::from(properties::TERMINATION) && world.monitor().consensus.has_terminated(decided)
     }
 
-    forward!(oracle => oracle::check);
+    /// Requires that every proposer and learner has learned the value of the highest accepted ballot.
+    fn oracle(state: &FinalState<'_, Self>) -> Result<(), OracleError> {
+        let highest = state.nodes().filter_map(|(_, node)| node.durable.accepted).max_by_key(|vote| vote.ballot);
+        require(highest.is_some(), "termination")?;
+        let informed = state.nodes().filter(|(id, node)| node.roles.is_informed(*id));
+        let decisions = informed.map(|(_, node)| node.learner.decided.map(|proposal| proposal.value));
+        require_decision(state, highest.map(|vote| vote.value.value), decisions)
+    }
 }

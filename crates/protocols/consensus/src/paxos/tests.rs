@@ -1,9 +1,10 @@
 //! Paxos on the simulator. Random faults and mutants are tested in `crates/tools/lab`.
 
-use super::message::{Ballot, Message, Vote};
+use super::message::{Message, Vote};
 use super::properties::{AGREEMENT, CHOSEN_IS_KEPT, PROMISE_KEPT};
 use super::roles::{Quorums, Roles};
 use super::{Backoff, Config, Learning, Paxos, Placement};
+use crate::ballot::Ballot;
 use crate::single_value::{Proposal, Propose};
 use consistory_kernel::{ClientPolicy, DiskOutcome, Edit, MS, MessageAction, NodeSet, Payload, ProcessId, Protocol};
 use consistory_protocol_api::message_style::StyledMessage;
@@ -178,7 +179,7 @@ fn a_promise_survives_a_restart() {
 
 #[test]
 fn a_volatile_promise_is_lost_on_restart() {
-    let run = with_a_late_proposal(1 << u8::from(super::mutants::Mutant::ForgetPromise));
+    let run = with_a_late_proposal(1 << u8::from(super::Mutant::ForgetPromise));
     assert_eq!(run.violations(), [AGREEMENT, PROMISE_KEPT, CHOSEN_IS_KEPT]);
 }
 
@@ -265,7 +266,7 @@ fn lost_and_duplicated_messages_are_tolerated() {
 #[test]
 fn every_role_has_a_node() {
     let roles = |nodes, proposers, learners| {
-        let config = Config { placement: Placement::Apart, proposers, learners, ..Config::standard() };
+        let config = Config { placement: Placement::Apart, proposers, learners, ..Config::default() };
         let roles = Roles::new(nodes, &config);
         (roles.proposers().count(), roles.acceptors().count(), roles.learners().count())
     };
@@ -274,7 +275,7 @@ fn every_role_has_a_node() {
     assert_eq!(roles(4, 2, 4), (2, 1, 1));
     assert_eq!(roles(3, 1, 1), (1, 1, 1));
     assert_eq!(roles(2, 1, 1), (2, 2, 2), "two nodes have all roles");
-    let names = Paxos::names(6, &Config { placement: Placement::Apart, ..Config::standard() });
+    let names = Paxos::names(6, &Config { placement: Placement::Apart, ..Config::default() });
     let names: Vec<String> = (0..6).map(|id| names.name(ProcessId(id))).collect();
     assert_eq!(names, ["p1", "p2", "a1", "a2", "a3", "l1"]);
 }
@@ -282,7 +283,7 @@ fn every_role_has_a_node() {
 #[test]
 fn quorums_intersect_if_they_add_up() {
     for (phase1, phase2, are_safe) in [(0, 0, true), (4, 2, true), (2, 4, true), (2, 3, false), (1, 0, false)] {
-        let config = Config { phase1_quorum: phase1, phase2_quorum: phase2, ..Config::standard() };
+        let config = Config { phase1_quorum: phase1, phase2_quorum: phase2, ..Config::default() };
         let roles = Roles::new(5, &config);
         assert_eq!(Quorums::new(roles, &config).intersect(roles), are_safe, "{phase1}, {phase2}");
         assert!(!Quorums::too_small(roles).intersect(roles));
@@ -294,13 +295,13 @@ fn quorums_intersect_if_they_add_up() {
 
 #[test]
 fn parameters_and_messages_are_described() {
-    let mut config = Config::standard();
+    let mut config = Config::default();
     for parameter in Paxos::PARAMETERS {
         let setting = parameter.get(&config);
         assert!(parameter.kind.accepts(&setting), "{}", parameter.name);
         assert!(parameter.set(&mut config, &setting), "{}", parameter.name);
     }
-    assert_eq!(config, Config::standard());
+    assert_eq!(config, Config::default());
     let value = Proposal { value: 7, client: ProcessId(5), serial: 1 };
     let ballot = Ballot { round: 1, proposer: N1 };
     let vote = Vote { ballot, value };

@@ -1,15 +1,14 @@
 //! Rendering: node cards, message glyphs and inspector fields.
 
-use super::message::{Ballot, Message, Vote};
+use super::message::{Message, Vote};
 use super::node::{Durable, Node};
 use super::proposer::Phase;
 use super::{Paxos, Timer, diagram, why};
-use crate::single_value::Proposal;
+use crate::ballot::Ballot;
+use crate::single_value::{self, Proposal, tone};
 use consistory_kernel::{NodeSet, ProcessId, World};
-use consistory_protocol_api::blocks::cards::{
-    arc, field, plain_card, process_text, text_field, timer_fields, value_strip,
-};
-use consistory_protocol_api::blocks::why::{alive, nodes, number, obstacle};
+use consistory_protocol_api::blocks::cards::{arc, field, plain_card, process_text, text_field, timer_fields};
+use consistory_protocol_api::blocks::why::{alive, nodes, obstacle};
 use consistory_protocol_api::capabilities::Narration;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::{Quorum, Situation};
@@ -39,26 +38,14 @@ impl Render for Paxos {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        let sign = match message {
-            Message::Promise { .. } | Message::Accepted(_) | Message::Chosen { .. } => Sign::Plus,
-            Message::Nack { .. } | Message::Nothing => Sign::Minus,
-            Message::Prepare { .. }
-            | Message::Accept(_)
-            | Message::Ask
-            | Message::Urge
-            | Message::Forward { .. }
-            | Message::Alive => Sign::None,
-        };
-        let value = match message {
-            Message::Promise { accepted, .. } => accepted.map(|vote| vote.value),
-            Message::Accept(vote) | Message::Accepted(vote) => Some(vote.value),
-            Message::Chosen { value, .. } | Message::Forward { value } => Some(*value),
-            Message::Prepare { .. }
-            | Message::Nack { .. }
-            | Message::Ask
-            | Message::Nothing
-            | Message::Urge
-            | Message::Alive => None,
+        let (sign, value) = match *message {
+            Message::Promise { accepted, .. } => (Sign::Plus, accepted.map(|vote| vote.value)),
+            Message::Accept(vote) => (Sign::None, Some(vote.value)),
+            Message::Accepted(vote) => (Sign::Plus, Some(vote.value)),
+            Message::Chosen { value, .. } => (Sign::Plus, Some(value)),
+            Message::Forward { value } => (Sign::None, Some(value)),
+            Message::Nack { .. } | Message::Nothing => (Sign::Minus, None),
+            Message::Prepare { .. } | Message::Ask | Message::Urge | Message::Alive => (Sign::None, None),
         };
         message.look().glyph(sign, value.map_or(Tone::Neutral, |proposal| tone(proposal.value)))
     }
@@ -116,12 +103,11 @@ impl Render for Paxos {
             fields.push(field("paxos.field.known", listed(node.learner.known)));
         }
         for (ballot, (value, acceptors)) in node.learner.heard.iter().rev().take(4) {
-            let heard = text!("paxos.heard", value = Arg::Number(value.value));
-            let heard = heard.with("count", number(acceptors.count()));
+            let heard = text!("paxos.heard", value = value.value, count = acceptors.count());
             fields.push(Field { name: ballot_text(*ballot), value: heard });
         }
         if node.quorums.intersect(node.roles) {
-            fields.push(text_field("paxos.field.quorums", quorums_text(node)));
+            fields.push(quorums_field(node));
         }
         fields.extend(timer_fields(world, id, "paxos.at_time", timer_name));
         fields
@@ -178,35 +164,22 @@ fn ballot_of(node: &Node) -> Ballot {
     attempt.or(promised).or_else(heard).unwrap_or(Ballot::NONE)
 }
 
-/// Returns a value's colour, which it keeps from ballot to ballot.
-pub(super) fn tone(value: i64) -> Tone {
-    Tone::nth(value.unsigned_abs())
-}
-
 pub(super) fn ballot_text(ballot: Ballot) -> Text {
-    let text = text!("paxos.ballot", round = number(ballot.round));
-    text.with("proposer", Arg::Process(ballot.proposer))
+    text!("paxos.ballot", round = ballot.round, proposer = ballot.proposer)
 }
 
 /// Returns the short form of a ballot, for the corner of a card.
 pub(super) fn badge(ballot: Ballot) -> Text {
-    let text = text!("paxos.badge", round = number(ballot.round));
-    text.with("proposer", Arg::Process(ballot.proposer))
+    text!("paxos.badge", round = ballot.round, proposer = ballot.proposer)
 }
 
 pub(super) fn vote_text(vote: Vote) -> Text {
-    let text = text!("paxos.vote", value = Arg::Number(vote.value.value));
-    let text = text.with("round", number(vote.ballot.round));
-    text.with("proposer", Arg::Process(vote.ballot.proposer))
+    text!("paxos.vote", value = vote.value.value, round = vote.ballot.round, proposer = vote.ballot.proposer)
 }
 
 /// Returns the cell that shows the accepted proposal. It is solid once the node has learned the chosen value.
 fn strip(accepted: Option<Vote>, is_chosen: bool) -> Strip {
-    if accepted.is_none() {
-        // An acceptor has no log, so its strip must not be labelled as an empty one.
-        return Strip::set("paxos.field.accepted", core::iter::empty());
-    }
-    value_strip(accepted.map(|vote| (vote.value.value, tone(vote.value.value), vote_text(vote))), is_chosen)
+    single_value::strip("paxos.field.accepted", accepted.map(|vote| (vote.value.value, vote_text(vote))), is_chosen)
 }
 
 /// Returns the timer shown on the card: the proposer's retry, or else the learner's next poll or announcement.
@@ -242,7 +215,7 @@ fn dots(node: &Node) -> Option<QuorumProgress> {
 fn card_fields(world: &World<Paxos>, id: ProcessId, node: &Node) -> Vec<Field> {
     let own = node.proposer.own.map(|own| field("paxos.field.own", own.value));
     let chosen = world.monitor().chosen.map(|chosen| field("paxos.field.chosen", chosen.value.value));
-    let quorums = (!node.quorums.intersect(node.roles)).then(|| text_field("paxos.field.quorums", quorums_text(node)));
+    let quorums = (!node.quorums.intersect(node.roles)).then(|| quorums_field(node));
     let is_blank = own.is_none() && chosen.is_none() && node.roles.is_acceptor(id) && node.durable.accepted.is_none();
     let accepted = is_blank.then(|| text_field("paxos.field.accepted", Text::key("paxos.nothing")));
     own.into_iter().chain(chosen).chain(quorums).chain(accepted).collect()
@@ -255,15 +228,11 @@ fn state_fields(world: &World<Paxos>, id: ProcessId, node: &Node) -> Vec<Field> 
         fields.push(text_field("paxos.field.promised", ballot_text(node.durable.promised)));
         fields.push(text_field("paxos.field.accepted", node.durable.accepted.map_or_else(dash, vote_text)));
     }
-    if let Some(own) = node.proposer.own {
-        fields.push(field("paxos.field.own", own.value));
-    }
-    if let Some(decided) = node.learner.decided {
-        fields.push(field("paxos.field.learned", decided.value));
-    }
+    fields.extend(node.proposer.own.map(|own| field("paxos.field.own", own.value)));
+    fields.extend(node.learner.decided.map(|decided| field("paxos.field.learned", decided.value)));
     fields.extend(chosen(world));
     if !node.quorums.intersect(node.roles) {
-        fields.push(text_field("paxos.field.quorums", quorums_text(node)));
+        fields.push(quorums_field(node));
     }
     fields
 }
@@ -272,8 +241,7 @@ fn state_fields(world: &World<Paxos>, id: ProcessId, node: &Node) -> Vec<Field> 
 fn chosen(world: &World<Paxos>) -> Option<Field> {
     let chosen = world.monitor().chosen?;
     let names = names_of(world);
-    let observation = world.observation(ProcessId(0));
-    let learned_by = observation.up().filter(|(_, node)| node.learner.decided == Some(chosen.value));
+    let learned_by = alive(world).filter(|(_, node)| node.learner.decided == Some(chosen.value));
     let learned_by: Vec<String> = learned_by.map(|(id, _)| names.name(id)).collect();
     let text = if learned_by.is_empty() {
         Text::key("paxos.chosen_unknown")
@@ -284,10 +252,10 @@ fn chosen(world: &World<Paxos>) -> Option<Field> {
 }
 
 /// Describes the quorum sizes, with a warning if they do not intersect.
-fn quorums_text(node: &Node) -> Text {
+fn quorums_field(node: &Node) -> Field {
     let key = if node.quorums.intersect(node.roles) { "paxos.quorums" } else { "paxos.quorums.disjoint" };
-    let text = text!(key, first = number(node.quorums.phase1), second = number(node.quorums.phase2));
-    text.with("total", number(node.roles.acceptor_count()))
+    let (first, second, total) = (node.quorums.phase1, node.quorums.phase2, node.roles.acceptor_count());
+    text_field("paxos.field.quorums", text!(key, first, second, total))
 }
 
 /// Returns the fields for a proposal's value and client.

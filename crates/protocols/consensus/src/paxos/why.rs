@@ -1,18 +1,16 @@
 //! The decisions that explain a run.
 
-use super::message::{Ballot, Vote};
-use super::mutants::Mutant;
+use super::message::Vote;
 use super::node::{Durable, Node};
 use super::proposer::{Attempt, Phase};
 use super::view::badge;
-use super::{Learning, Paxos};
+use super::{Cx, Learning, Mutant, Paxos};
+use crate::ballot::Ballot;
 use crate::single_value::{Proposal, for_waiting};
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::decisions::{Decision, listed};
 use consistory_scene::{Arg, Text, text};
-
-type Cx<'a> = consistory_kernel::Cx<'a, Paxos>;
 
 /// Says which value is chosen, and which nodes know that.
 pub(super) fn data(world: &World<Paxos>) -> Option<Text> {

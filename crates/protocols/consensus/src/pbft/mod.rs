@@ -29,7 +29,6 @@ consistory_protocol_api::register!(Pbft);
 
 type Cx<'a> = consistory_kernel::Cx<'a, Pbft>;
 
-/// The PBFT protocol.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Pbft;
 

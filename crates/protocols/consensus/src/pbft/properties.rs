@@ -108,11 +108,8 @@ impl Observer<Pbft> for Monitor {
         if let Some((client, serial, accepted)) = observation.accepted_reply() {
             self.losses.0.acknowledge(client, serial, accepted);
             if let Some((_, executed)) = self.results.get(&client).filter(|(last, _)| *last == serial).cloned() {
-                let wrong = (executed != *accepted).then(|| Evidence::WrongResult {
-                    client,
-                    accepted: accepted.clone(),
-                    executed,
-                });
+                let is_wrong = executed != *accepted;
+                let wrong = is_wrong.then(|| Evidence::WrongResult { client, accepted: accepted.clone(), executed });
                 self.check(CORRECT_RESULTS, wrong, &[id], report);
             }
             return;
@@ -211,8 +208,7 @@ impl Monitor {
         other: (ProcessId, Proposal),
         report: &mut MonitorReport,
     ) {
-        let (first, first_proposal) = one;
-        let (second, second_proposal) = other;
+        let ((first, first_proposal), (second, second_proposal)) = (one, other);
         let conflict = (first_proposal.request != second_proposal.request).then_some(Evidence::Conflict([one, other]));
         let nodes: &[ProcessId] = if first == second { &[first] } else { &[first, second] };
         self.check(property, conflict, nodes, report);

@@ -11,7 +11,6 @@ use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
 use std::rc::Rc;
 
-/// A replica's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     ViewChange,

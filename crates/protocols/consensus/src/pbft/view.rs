@@ -18,7 +18,7 @@ use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::{Quorum, Situation};
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, forward};
 use consistory_scene::diagram::Alert;
-use consistory_scene::{Arg, Card, Cell, Emphasis, Field, Matrix, Sign, Strip, Text, Tone, text};
+use consistory_scene::{Card, Cell, Emphasis, Field, Matrix, Sign, Strip, Text, Tone, text};
 
 pub(super) const VIEW: EpochName = EpochName { word: "pbft.view", number: "view" };
 
@@ -108,10 +108,8 @@ impl Render for Pbft {
                 fields.extend([sequence(proposal.sequence)].into_iter().chain(request_fields(proposal.request)));
             }
             Message::Checkpoint(checkpoint) => {
-                fields.extend([
-                    sequence(checkpoint.sequence),
-                    field("pbft.field.digest", format!("{:016x}", checkpoint.digest)),
-                ]);
+                fields.push(sequence(checkpoint.sequence));
+                fields.push(field("pbft.field.digest", format!("{:016x}", checkpoint.digest)));
             }
             Message::ViewChange(change) => {
                 fields
@@ -197,8 +195,7 @@ pub(super) fn request_text(request: Option<Request>) -> Text {
 
 /// Returns a text with the arguments `view`, `sequence` and `request`.
 pub(super) fn proposal_text(key: &'static str, proposal: Proposal) -> Text {
-    let text = text!(key, view = number(proposal.view), sequence = number(proposal.sequence));
-    text.with("request", Arg::Text(Box::new(request_text(proposal.request))))
+    text!(key, view = proposal.view, sequence = proposal.sequence, request = request_text(proposal.request))
 }
 
 fn request_fields(request: Option<Request>) -> impl Iterator<Item = Field> {
@@ -225,12 +222,8 @@ fn cells(log: &Log, executed: u32) -> LogView<impl Fn(u32) -> Cell> {
             }
             None => Cell::new("?".to_owned(), Tone::Muted, Text::key("pbft.cell.missing")),
         };
-        Cell {
-            index,
-            committed: slot.committed.is_some() || index <= log.low_water_mark(),
-            applied: index <= executed,
-            ..cell
-        }
+        let committed = slot.committed.is_some() || index <= log.low_water_mark();
+        Cell { index, committed, applied: index <= executed, ..cell }
     };
     LogView { last: log.last(), cell }
 }

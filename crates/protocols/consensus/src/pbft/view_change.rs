@@ -107,12 +107,8 @@ impl Replica {
         view_changes.retain(|_, message| message.view == view);
         if is_due && is_primary && view_changes.len() >= quorum(cx.node_count()).into() {
             trace!(cx, "start-view", view);
-            let message = Rc::new(NewView {
-                view,
-                signer: cx.me(),
-                pre_prepares: pre_prepares(view, &view_changes),
-                view_changes,
-            });
+            let pre_prepares = pre_prepares(view, &view_changes);
+            let message = Rc::new(NewView { view, signer: cx.me(), view_changes, pre_prepares });
             cx.mark(MarkKind::Leader, notes::PRIMARY, &facts(cx, "view", view));
             because(cx, || why::starts_view(cx, &message));
             for proposal in &message.pre_prepares {
@@ -173,13 +169,10 @@ impl Replica {
 
 fn is_valid_view_change(cx: &Cx<'_>, message: &ViewChange) -> bool {
     let is_prepared = |certificate: &Certificate<Proposal>| {
-        is_valid(cx, certificate) || is_prepare_quorum(cx, certificate.signers.count())
+        let has_quorum = is_valid(cx, certificate) || is_prepare_quorum(cx, certificate.signers.count());
+        has_quorum && certificate.subject.view < message.view
     };
-    (message.stable.subject.sequence == 0 || is_stable(cx, &message.stable))
-        && message
-            .prepared
-            .iter()
-            .all(|certificate| is_prepared(certificate) && certificate.subject.view < message.view)
+    (message.stable.subject.sequence == 0 || is_stable(cx, &message.stable)) && message.prepared.iter().all(is_prepared)
 }
 
 /// Returns the checkpoint at min-s.

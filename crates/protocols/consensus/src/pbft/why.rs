@@ -88,10 +88,8 @@ pub(super) fn commits(cx: &Cx<'_>, replica: &Replica, proposal: Proposal, signer
     } else {
         "pbft.why.commits"
     };
-    about(
-        Decision::cause(votes_text(key, proposal, signers, count, needed).with("gap", Arg::Number(gap.into()))),
-        proposal,
-    )
+    let text = votes_text(key, proposal, signers, count, needed).with("gap", Arg::Number(gap.into()));
+    about(Decision::cause(text), proposal)
 }
 
 pub(super) fn learns(replica: &Replica, from: ProcessId, certificate: Certificate<Proposal>) -> Decision {

@@ -5,12 +5,12 @@
 //! has a heading and a value; `worded` builds a statement from their two translation keys.
 
 use super::message::Message;
-use super::mutants::Mutant;
 use super::node::{Node, Progress, Role};
 use super::view::TERM;
-use super::{Raft, properties};
+use super::{Mutant, Raft, properties};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
+use consistory_protocol_api::blocks::command_log::batch_label;
 use consistory_protocol_api::blocks::conflict::{Contradiction, worded};
 use consistory_protocol_api::blocks::log_diagram::{self, LogSource, detail};
 use consistory_protocol_api::blocks::log_evidence;
@@ -30,20 +30,15 @@ pub(super) const LOG: &str = "log";
 const SOURCE: LogSource<Raft> = LogSource {
     index_word: "diagram.log.index",
     epoch_word: "diagram.log.term",
-    indices: |world, id| {
-        let last_index = world.disk(id).map_or(0, |disk| disk.log.last_index());
-        1..last_index + 1
-    },
+    indices: |world, id| 1..1 + world.disk(id).map_or(0, |disk| disk.log.last_index()),
     entry: |world, id, index| {
         let log = &world.disk(id)?.log;
         if index <= log.base {
             return Some(log_diagram::compacted(index));
         }
         let stored = log.entry(index)?;
-        Some(
-            entry(index, stored.term, stored.command)
-                .committed(world.node(id).is_some_and(|node| index <= node.commit)),
-        )
+        let is_committed = world.node(id).is_some_and(|node| index <= node.commit);
+        Some(entry(index, stored.term, stored.command).committed(is_committed))
     },
 };
 
@@ -81,18 +76,13 @@ pub(super) fn note(world: &World<Raft>) -> Text {
     let quorum = quorum(world);
     let note = leader(world).and_then(|(id, node)| {
         let all_logs = Raft::matrix(world)?;
-        let leader_log = &all_logs.rows[id.index()];
-        log_diagram::commit_note(&all_logs, leader_log, node.commit, quorum)
+        log_diagram::commit_note(&all_logs, &all_logs.rows[id.index()], node.commit, quorum)
     });
     note.unwrap_or_else(|| text!("raft.diagram.no_leader", quorum = number(quorum)))
 }
 
 pub(crate) fn entry(index: u32, term: u32, command: Command) -> DrawnEntry {
-    let operation = match command {
-        Command::NoOp => None,
-        Command::Client { op, .. } => Some(op.label()),
-    };
-    log_diagram::entry(index, operation, term, TERM)
+    log_diagram::entry(index, command.op().map(|op| op.label()), term, TERM)
 }
 
 /// Returns the seats on a node's card. A candidate or new leader shows its [`votes`]. An established leader shows which
@@ -203,12 +193,7 @@ pub(super) fn label_without_log(message: &Message) -> Option<Text> {
 
 /// Labels an `AppendEntries` request with the indices of its `count` entries.
 pub(crate) fn append_label(previous: u32, count: usize) -> Text {
-    let first = previous as usize + 1;
-    match count {
-        0 => Text::key("raft.diagram.heartbeat"),
-        1 => Text::plain(format!("AppendEntries {first}")),
-        _ => Text::plain(format!("AppendEntries {first}–{}", first + count - 1)),
-    }
+    batch_label("AppendEntries", previous, count).unwrap_or_else(|| Text::key("raft.diagram.heartbeat"))
 }
 
 /// Labels the response to an `AppendEntries` request.

@@ -1,9 +1,8 @@
 //! Leader election (§5.2) with the election restriction (§5.4.1).
 
 use super::message::Message;
-use super::mutants::Mutant;
 use super::node::{Node, Progress, Role, Write};
-use super::{Raft, Timer, why};
+use super::{Mutant, Raft, Timer, why};
 use consistory_kernel::{Cx, MarkKind, NodeSet, ProcessId, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::raft::log::{Command, Position};
@@ -48,8 +47,7 @@ impl Node {
                 cx.send(peer, request.clone());
             }
         }
-        let retry = cx.config().heartbeat;
-        cx.set_timer(Timer::VoteRetry, retry..=retry);
+        cx.set_timer_after(Timer::VoteRetry, cx.config().heartbeat);
     }
 
     /// Handles a `RequestVote` request. A granted vote is persisted and resets the election timer.
@@ -128,7 +126,6 @@ impl Node {
                 }
             }
         }
-        let heartbeat = cx.config().heartbeat;
-        cx.set_timer(Timer::Heartbeat, heartbeat..=heartbeat);
+        cx.set_timer_after(Timer::Heartbeat, cx.config().heartbeat);
     }
 }

@@ -6,16 +6,14 @@
 //!
 //! Also from the paper: the fast log backtracking of §5.3, log compaction (§7, in [`snapshot`]), and the leader's no-op
 //! at the start of its term and client sessions (§8). Reads go through the log. Membership changes (§6) are not
-//! included. [`properties`] checks Figure 3, [`mutants`] disables rules, `view` renders the cluster, and
+//! included. [`properties`] checks Figure 3, [`Mutant`] disables rules, `view` renders the cluster, and
 //! [`why`] and [`data`] explain a run.
 
 pub(crate) mod data;
 pub(crate) mod diagram;
 mod election;
 pub(crate) mod message;
-pub(crate) mod mutants;
 pub mod node;
-mod oracle;
 pub(crate) mod properties;
 mod replication;
 // Public only for Spanner, which replicates its shards with these rules.
@@ -27,10 +25,9 @@ pub(crate) mod view;
 pub(crate) mod why;
 
 use consistory_kernel::{Cx, Event, Fingerprint, MS, Parameter, ProcessId, Protocol, Time};
-use consistory_protocol_api::Parameters;
 use consistory_protocol_api::blocks::kv;
+use consistory_protocol_api::{Parameters, mutants};
 use message::Message;
-use mutants::Mutant;
 use node::{Durable, Node};
 use properties::Monitor;
 
@@ -40,7 +37,7 @@ consistory_protocol_api::register!(Raft);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Raft;
 
-/// Parameters, shared by all servers.
+/// Parameters, shared by all servers. The defaults are those of the paper's examples.
 #[derive(Clone, Debug, PartialEq, Eq, Parameters)]
 #[parameters(prefix = "raft")]
 pub struct Config {
@@ -78,6 +75,38 @@ pub enum Directive {
     Term(u32, Option<ProcessId>),
 }
 
+mutants! { "raft.mutant." {
+    /// Disables "each server will vote for at most one candidate in a given term" (§5.2).
+    VoteTwice = "vote-twice" breaks "election-safety",
+    /// The vote is forgotten on restart: `votedFor` is not persistent (Figure 2).
+    ForgetVote = "forget-vote" breaks "election-safety",
+    /// Voters skip the check that the candidate's log is up to date (§5.4.1).
+    SkipLogCheck = "skip-log-check" breaks "leader-completeness",
+    /// Entries of earlier terms are committed by counting replicas (against §5.4.2).
+    CountOldTerms = "count-old-terms" breaks "leader-completeness",
+    /// A quorum is one server too small.
+    SmallQuorum = "small-quorum" breaks "election-safety",
+    /// A follower truncates its log on every `AppendEntries`, conflict or not (against step 3 of Figure 2).
+    TruncateAlways = "truncate-always" breaks "leader-completeness",
+    /// A follower acknowledges entries before they are on stable storage.
+    AcknowledgeBeforePersisting = "acknowledge-before-persisting" breaks "leader-completeness",
+    /// Followers skip the consistency check of `AppendEntries` (step 2 of Figure 2).
+    SkipConsistencyCheck = "skip-consistency-check" breaks "log-matching",
+    /// A new leader drops the uncommitted entries of its log (against Leader Append-Only, §5.3).
+    LeaderDropsUncommitted = "leader-drops-uncommitted" breaks "leader-append-only",
+    /// A follower applies entries on receipt, without waiting for them to be committed.
+    ApplyUncommitted = "apply-uncommitted" breaks "state-machine-safety",
+    /// A new leader re-appends the uncommitted commands of its predecessors, each with the client's next serial number.
+    RenumberAdopted = "renumber-adopted" breaks "validity",
+    /// On restart, `commitIndex` starts at the end of the log instead of at 0 (against Figure 2). The server applies an
+    /// index again if a leader then overwrites it.
+    TrustLogOnRestart = "trust-log-on-restart" breaks "integrity",
+    /// Snapshots contain the values but not the client sessions (against §8).
+    SnapshotWithoutSessions = "snapshot-without-sessions" breaks "faithful-snapshots",
+    /// Votes and other responses from earlier terms count.
+    CountOldResponses = "count-old-responses" breaks "election-safety",
+} }
+
 impl Protocol for Raft {
     type Config = Config;
     type Node = Node;
@@ -107,10 +136,8 @@ impl Protocol for Raft {
         for transfer in &node.outgoing {
             fingerprint.add(&transfer.replaced.0);
         }
-        if let node::Role::Leader { progress } = &node.role {
-            for server in progress {
-                fingerprint.add(&server.stalled_responses.0);
-            }
+        for server in node.progress() {
+            fingerprint.add(&server.stalled_responses.0);
         }
     }
 }

@@ -1,10 +1,9 @@
 //! A server's state (Figure 2, "State"), and the dispatch of events ("Rules for Servers").
 
 use super::message::Message;
-use super::mutants::Mutant;
 use super::snapshot::{Chunk, Transfer};
-use super::{Config, Directive, Raft, Timer, why};
-use consistory_kernel::{Cx, Event, Fact, Meter, NodeSet, ProcessId, Request, Response, Storage, trace};
+use super::{Directive, Mutant, Raft, Timer, why};
+use consistory_kernel::{Cx, Event, Fact, Meter, NodeSet, ProcessId, Protocol, Request, Response, Storage, trace};
 use consistory_protocol_api::blocks::applied_log::{ReceivedRequest, Unhashed};
 use consistory_protocol_api::blocks::kv::{Op, Store};
 use consistory_protocol_api::blocks::raft::log::{Command, Log, RaftEntry};
@@ -52,10 +51,7 @@ impl Storage for Durable {
 
     fn write(&mut self, write: &Write) {
         match *write {
-            Write::Term { term, vote } => {
-                self.term = term;
-                self.vote = vote;
-            }
+            Write::Term { term, vote } => (self.term, self.vote) = (term, vote),
             Write::Append(ref entry) => self.log.append(Rc::clone(entry)),
             Write::Snapshot(index, ref store, ref received) => {
                 if let Some(chunk) = received {
@@ -179,7 +175,6 @@ impl Node {
         node
     }
 
-    /// Handles one event.
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Raft>, event: Event<Raft>) {
         self.last_request = Unhashed(None);
         match event {
@@ -226,7 +221,7 @@ impl Node {
         if !matches!(self.role, Role::Leader { .. }) {
             trace!(cx, "redirect", self.leader);
             because(cx, || why::redirects(cx.me(), self.leader, client, serial));
-            cx.note("raft.redirected", &[("client", Fact::Process(client)), leader_fact(self.leader)]);
+            note_redirect(cx, client, self.leader);
             cx.reply(client, serial, Response::Redirect(self.leader));
             return;
         }
@@ -271,7 +266,7 @@ impl Node {
             Role::Leader { .. } => {
                 cx.cancel_timer(Timer::Heartbeat);
                 Self::reset_election_timer(cx);
-                let facts = [("term", Fact::Number(i64::from(term))), ("because", Fact::Process(sender))];
+                let facts = [("term", Fact::count(term)), ("because", Fact::Process(sender))];
                 cx.mark(consistory_kernel::MarkKind::Milestone, "raft.stepped_down", &facts);
             }
         }
@@ -279,9 +274,7 @@ impl Node {
 
     /// Sets and persists the current term and the vote.
     pub(super) fn set_term(&mut self, cx: &mut Cx<'_, Raft>, term: u32, vote: Option<ProcessId>) {
-        self.durable.term = term;
-        self.durable.vote = vote;
-        cx.persist(Write::Term { term, vote });
+        cx.apply_and_persist(&mut self.durable, Write::Term { term, vote });
         cx.report_epoch(u64::from(term));
     }
 
@@ -302,8 +295,7 @@ impl Node {
 
     /// Returns the quorum size among `servers`, with or without [`Mutant::SmallQuorum`].
     pub(super) fn quorum_of(servers: u16, is_small: bool) -> usize {
-        let majority = usize::from(servers / 2 + 1);
-        if is_small { (majority - 1).max(1) } else { majority }
+        usize::from(if is_small { (servers / 2).max(1) } else { servers / 2 + 1 })
     }
 
     /// Returns the server's current term.
@@ -311,19 +303,18 @@ impl Node {
         self.durable.term
     }
 
-    /// Returns whether the server is the leader.
+    /// Returns the replication progress of each server, or none if this server is not the leader.
+    pub(super) fn progress(&self) -> &[Progress] {
+        if let Role::Leader { progress } = &self.role { progress } else { &[] }
+    }
+
     pub(crate) fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader { .. })
     }
 }
 
-fn leader_fact(leader: Option<ProcessId>) -> (&'static str, Fact) {
-    ("leader", leader.map_or(Fact::Word("raft.nobody"), Fact::Process))
-}
-
-impl Config {
-    /// Returns the parameters used in the paper's examples.
-    pub(crate) fn paper() -> Self {
-        Self::default()
-    }
+/// Notes that a server sends a client to the leader, if it knows one.
+pub(crate) fn note_redirect<P: Protocol>(cx: &mut Cx<'_, P>, client: ProcessId, leader: Option<ProcessId>) {
+    let leader = leader.map_or(Fact::Word("raft.nobody"), Fact::Process);
+    cx.note("raft.redirected", &[("client", Fact::Process(client)), ("leader", leader)]);
 }

@@ -4,7 +4,7 @@
 
 use super::Raft;
 use super::node::{Node, Role};
-use consistory_kernel::{Chunks, Map, MonitorReport, Observation, Observer, ProcessId, Time};
+use consistory_kernel::{Chunks, Map, MonitorReport, NodeSet, Observation, Observer, ProcessId, Time};
 use consistory_protocol_api::blocks::acknowledged_writes::{AcknowledgedWrites, Effect};
 use consistory_protocol_api::blocks::applied_log::{AppliedLog, ReceivedRequest, RequestLog, Unhashed};
 use consistory_protocol_api::blocks::kv::{Op, Store};
@@ -127,10 +127,8 @@ struct Election {
 impl Observer<Raft> for Monitor {
     /// Checks the server that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, Raft>, report: &mut MonitorReport) {
-        if self.states.len() < world.nodes.len() {
-            self.states.resize(world.nodes.len(), ServerState::default());
-            self.replayed.resize_with(world.nodes.len(), Default::default);
-        }
+        self.states.resize(world.nodes.len(), ServerState::default());
+        self.replayed.resize_with(world.nodes.len(), Default::default);
         let me = world.changed;
         let before = self.states[me.index()];
         let Some(node) = world.node() else {
@@ -159,7 +157,7 @@ impl Observer<Raft> for Monitor {
             self.on_candidate(now.term, report);
         }
         if now.role_kind == RoleKind::Leader && (before.role_kind != RoleKind::Leader || before.term != now.term) {
-            self.on_leader(world, node, now.term, before.term, report);
+            self.on_leader(world, node, before.term, report);
         }
         if now.commit > before.commit && now.role_kind == RoleKind::Leader {
             self.on_commit(world, node, report);
@@ -277,15 +275,8 @@ impl Monitor {
     }
 
     /// Checks Election Safety, and Leader Completeness for the new leader.
-    fn on_leader(
-        &mut self,
-        world: &Observation<'_, Raft>,
-        node: &Node,
-        term: u32,
-        term_before: u32,
-        report: &mut MonitorReport,
-    ) {
-        let me = world.changed;
+    fn on_leader(&mut self, world: &Observation<'_, Raft>, node: &Node, term_before: u32, report: &mut MonitorReport) {
+        let (me, term) = (world.changed, node.term());
         if term_before < term {
             // In a single-server cluster, the election starts and ends in one step.
             self.on_candidate(term, report);
@@ -384,10 +375,8 @@ impl Monitor {
             }
             if let Some(first) = difference.from_first {
                 let holder = world.up().find(|(_, node)| node.durable.log.chain(index) == first);
-                let mut nodes = vec![world.changed];
-                nodes.extend(holder.map(|(id, _)| id));
-                nodes.sort_unstable();
-                report.violate(STATE_MACHINE_SAFETY, &nodes);
+                let nodes: NodeSet = holder.map(|(id, _)| id).into_iter().collect();
+                report.violate(STATE_MACHINE_SAFETY, &nodes.with(world.changed).to_vec());
             }
         }
     }

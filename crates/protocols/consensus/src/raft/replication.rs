@@ -1,9 +1,8 @@
 //! Log replication (§5.3) and commitment (§5.4.2).
 
 use super::message::Message;
-use super::mutants::Mutant;
 use super::node::{Node, Progress, Role, Write};
-use super::{Raft, Timer, why};
+use super::{Mutant, Raft, Timer, why};
 use consistory_kernel::{Cx, Fact, NodeSet, ProcessId, Response, trace};
 use consistory_protocol_api::blocks::raft::log::{Command, Log, Position, RaftEntry};
 use consistory_protocol_api::blocks::raft::rules;
@@ -37,8 +36,7 @@ impl Node {
             trace!(cx, "heartbeat-to");
             self.send_entries(cx, peer, SendPolicy::Always);
         }
-        let heartbeat = cx.config().heartbeat;
-        cx.set_timer(Timer::Heartbeat, heartbeat..=heartbeat);
+        cx.set_timer_after(Timer::Heartbeat, cx.config().heartbeat);
     }
 
     /// Sends `AppendEntries` "with log entries starting at nextIndex".

@@ -1,9 +1,8 @@
 //! Log compaction (§7), and the `InstallSnapshot` RPC of Figure 13.
 
-use super::Raft;
 use super::message::Message;
-use super::mutants::Mutant;
 use super::node::{Node, Write};
+use super::{Mutant, Raft};
 use consistory_kernel::{Cx, MarkKind, Meter, ProcessId, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::kv::Store;

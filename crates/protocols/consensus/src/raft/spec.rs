@@ -1,16 +1,18 @@
 //! Raft's registry entry: defaults, directives, conditions and metrics.
 
-use super::mutants::Mutant;
 use super::node::Node;
-use super::{Config, Directive, Raft, oracle, properties};
+use super::{Config, Directive, Mutant, Raft, properties};
 use consistory_kernel::{ProcessId, Setup, World};
+use consistory_protocol_api::blocks::oracle::{converged, require_linearizable};
 use consistory_protocol_api::blocks::replicated_log;
 use consistory_protocol_api::blocks::replicated_log::{ReplicatedLog, leader, log_text, parse_log};
+use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::capabilities::{Directives, Testing};
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::SampledMetric;
+use consistory_protocol_api::oracle::{FinalState, OracleError};
 use consistory_protocol_api::settings::{SettingEffect, SettingNotes, initial_disk};
-use consistory_protocol_api::{MutantInfo, Names, Property, Spec, default_setup, folder, forward, process_name};
+use consistory_protocol_api::{MutantInfo, Names, Property, Spec, default_setup, folder, process_name};
 
 impl Spec for Raft {
     folder!("raft");
@@ -37,7 +39,7 @@ impl Spec for Raft {
     const TESTING: Testing<Self> = Testing { dispensable: replicated_log::dispensable, ..Testing::DEFAULT };
 
     fn defaults() -> Setup<Self> {
-        default_setup(5, Config::paper())
+        default_setup(5, Config::default())
     }
 
     fn setting_notes(node_count: u16, _: &Config, notes: &mut SettingNotes) {
@@ -53,7 +55,11 @@ impl Spec for Raft {
         property == usize::from(properties::PROGRESS) && makes_progress(world)
     }
 
-    forward!(oracle => oracle::check);
+    /// Requires that all servers have the same state, and that a linearization of the operations produces it.
+    fn oracle(state: &FinalState<'_, Self>) -> Result<(), OracleError> {
+        let store = converged(state.nodes().map(|(_, node)| &node.store))?;
+        require_linearizable(state, store)
+    }
 
     fn lost_writes(world: &World<Self>) -> Option<u64> {
         Some(world.monitor().writes.lost())
@@ -108,7 +114,6 @@ impl ReplicatedLog for Raft {
 /// Returns whether a majority follows one leader whose commit index has reached the end of its log.
 fn makes_progress(world: &World<Raft>) -> bool {
     let Some((leader, node)) = leader(world) else { return false };
-    let observation = world.observation(ProcessId(0));
-    let followers = observation.up().filter(|(_, other)| other.leader == Some(leader) && other.term() == node.term());
+    let followers = alive(world).filter(|(_, other)| other.leader == Some(leader) && other.term() == node.term());
     followers.count() > usize::from(world.node_count() / 2) && node.commit == node.durable.log.last_index()
 }

@@ -105,7 +105,7 @@ fn each_of_forty_servers_has_a_vote_of_its_own() {
 
 #[test]
 fn the_diagram_states_the_quorum_that_is_in_force() {
-    for (mutants, quorum) in [(0, 3), (1 << u8::from(super::mutants::Mutant::SmallQuorum), 2)] {
+    for (mutants, quorum) in [(0, 3), (1 << u8::from(super::Mutant::SmallQuorum), 2)] {
         let run = Run::<Raft>::with(|setup| setup.mutants = mutants);
         assert_eq!(
             super::diagram::note(&run.world),

@@ -1,15 +1,16 @@
 //! Rendering: server cards, message glyphs, inspector fields and the log matrix.
 
 use super::message::{HEARTBEAT, Message};
-use super::node::{Durable, Node, Progress, Role};
+use super::node::{Durable, Node, Role};
 use super::{Raft, Timer, data, diagram};
 use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::cards::{
     arc, field, first_entries, majority_progress, or_dash, plain_card, sign, store_fields, timer_fields, word_field,
 };
+use consistory_protocol_api::blocks::command_log::entry_cell;
 use consistory_protocol_api::blocks::log_view;
 use consistory_protocol_api::blocks::log_view::LogView;
-use consistory_protocol_api::blocks::raft::log::{Command, Log};
+use consistory_protocol_api::blocks::raft::log::{Log, Position};
 use consistory_protocol_api::blocks::raft::rules::AppendResult;
 use consistory_protocol_api::blocks::replicated_log::leader;
 use consistory_protocol_api::blocks::situations;
@@ -18,7 +19,7 @@ use consistory_protocol_api::capabilities::{DiagramOptions, Narration};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::{Quorum, Situation};
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, forward, process_name};
-use consistory_scene::{Card, Cell, Emphasis, Field, Matrix, QuorumProgress, Sign, Strip, Text, TimerArc, Tone};
+use consistory_scene::{Card, Cell, Emphasis, Field, Matrix, Sign, Strip, Text, TimerArc, Tone};
 
 pub(crate) const TERM: EpochName = EpochName { word: "raft.term", number: "term" };
 
@@ -41,7 +42,7 @@ impl Render for Raft {
             tone: Tone::nth(u64::from(node.term())),
             badge: TERM.of(u64::from(node.term())),
             timer: timer(world, id),
-            dots: dots(world, node),
+            dots: node.poll(id).map(|poll| majority_progress(world, poll.votes.count())),
             strip: Some(log_cells(&node.durable.log, node.commit, node.applied).strip()),
             fields: store_fields(&node.store),
             ..plain_card(world, id, role, emphasis)
@@ -55,12 +56,12 @@ impl Render for Raft {
 
     fn glyph(message: &Message) -> Glyph {
         let sign = match message {
+            Message::Vote { granted, .. } => sign(*granted),
+            Message::Appended { outcome, .. } => sign(matches!(outcome, AppendResult::Accepted { .. })),
             Message::RequestVote { .. }
             | Message::AppendEntries { .. }
             | Message::InstallSnapshot { .. }
             | Message::Installed { .. } => Sign::None,
-            Message::Vote { granted, .. } => sign(*granted),
-            Message::Appended { outcome, .. } => sign(matches!(outcome, AppendResult::Accepted { .. })),
         };
         let is_heartbeat = matches!(message, Message::AppendEntries { entries, .. } if entries.is_empty());
         let look = if is_heartbeat { &HEARTBEAT } else { message.look() };
@@ -84,30 +85,22 @@ impl Render for Raft {
     fn message_fields(message: &Message) -> Vec<Field> {
         let term = field("raft.field.term", message.term());
         match message {
-            Message::RequestVote { last, .. } => {
-                vec![term, field("raft.field.last", position(last.index, last.term))]
-            }
+            Message::RequestVote { last, .. } => vec![term, position_field("raft.field.last", *last)],
             Message::Vote { granted, .. } => {
                 vec![term, word_field("raft.field.vote", if *granted { "raft.granted" } else { "raft.denied" })]
             }
             Message::AppendEntries { previous, entries, commit, .. } => {
-                let listed = first_entries(entries.iter().map(|entry| match entry.command {
-                    Command::NoOp => format!("({}) –", entry.term),
-                    Command::Client { op, .. } => format!("({}) {op}", entry.term),
-                }));
+                let listed = first_entries(entries.iter().map(|entry| entry.command.in_epoch(entry.term)));
                 vec![
                     term,
-                    field("raft.field.previous", position(previous.index, previous.term)),
+                    position_field("raft.field.previous", *previous),
                     field("raft.field.entries", format!("{}: {listed}", previous.index + 1)),
                     field("raft.field.leader_commit", commit),
                 ]
             }
             Message::InstallSnapshot { chunk, .. } => {
-                let head = [
-                    term,
-                    field("raft.field.included", position(chunk.last.index, chunk.last.term)),
-                    field("raft.field.offset", chunk.offset),
-                ];
+                let head =
+                    [term, position_field("raft.field.included", chunk.last), field("raft.field.offset", chunk.offset)];
                 head.into_iter().chain(store_fields(&chunk.data)).collect()
             }
             Message::Installed { index, wanted, .. } => {
@@ -119,12 +112,11 @@ impl Render for Raft {
 
     fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
         let name = |process: Option<ProcessId>| or_dash(process.map(|id| process_name(world.node_count(), id)));
-        let last = node.durable.log.last();
         let mut fields = vec![
             field("raft.field.term", node.term()),
             field("raft.field.voted_for", name(node.durable.vote)),
             field("raft.field.leader", name(node.leader)),
-            field("raft.field.last", position(last.index, last.term)),
+            position_field("raft.field.last", node.durable.log.last()),
             field("raft.field.commit", node.commit),
             field("raft.field.applied", node.applied),
         ];
@@ -133,21 +125,14 @@ impl Render for Raft {
     }
 
     fn matrix(world: &World<Self>) -> Option<Matrix> {
-        let leader = leader(world);
-        let progress = |id: ProcessId| -> Option<Progress> {
-            let (leader, node) = leader?;
-            match &node.role {
-                Role::Leader { progress } if leader != id => progress.get(id.index()).copied(),
-                Role::Leader { .. } | Role::Candidate { .. } | Role::Follower => None,
-            }
-        };
         let row = |id: ProcessId| {
             let log = match world.node(id) {
                 Some(node) => Some(log_cells(&node.durable.log, node.commit, node.applied)),
                 None => world.disk(id).map(|disk| log_cells(&disk.log, 0, 0)),
             };
-            let progress = progress(id);
-            (log, [or_dash(progress.map(|replica| replica.next)), or_dash(progress.map(|replica| replica.matched))])
+            let progress =
+                leader(world).filter(|(leader, _)| *leader != id).and_then(|(_, node)| node.progress().get(id.index()));
+            (log, [progress.map(|replica| replica.next), progress.map(|replica| replica.matched)].map(or_dash))
         };
         let lengths = nodes(world).filter_map(|id| world.disk(id)).map(|disk| disk.log.last_index());
         Some(log_view::matrix(world, lengths, ["raft.next_index", "raft.match_index"], row))
@@ -184,11 +169,6 @@ fn timer_key(timer: Timer) -> &'static str {
     }
 }
 
-fn dots(world: &World<Raft>, node: &Node) -> Option<QuorumProgress> {
-    let Role::Candidate { votes, .. } = node.role else { return None };
-    Some(majority_progress(world, votes.count()))
-}
-
 /// Returns the cells of a log with the given commit and applied indices.
 fn log_cells(log: &Log, commit: u32, applied: u32) -> LogView<impl Fn(u32) -> Cell> {
     let cell = move |index: u32| {
@@ -196,28 +176,15 @@ fn log_cells(log: &Log, commit: u32, applied: u32) -> LogView<impl Fn(u32) -> Ce
             let label = if index == log.base { "S" } else { "·" };
             return Cell { index, ..Cell::new(label.to_owned(), Tone::Muted, Text::key("raft.snapshot.cell")) };
         }
-        let term = log.term(index).unwrap_or(0);
-        Cell {
-            index,
-            label: term.to_string(),
-            tone: Tone::nth(u64::from(term)),
-            committed: index <= commit,
-            applied: index <= applied,
-            title: entry_title(log, index),
-        }
+        let op = log.entry(index).and_then(|entry| entry.command.op());
+        let title = op.map_or_else(|| Text::key("raft.no_op"), |op| op.label());
+        entry_cell(index, log.term(index).unwrap_or(0), title, commit, applied)
     };
     LogView { last: log.last_index(), cell }
 }
 
-fn entry_title(log: &Log, index: u32) -> Text {
-    match log.entry(index).map(|entry| entry.command) {
-        Some(Command::Client { op, .. }) => op.label(),
-        Some(Command::NoOp) | None => Text::key("raft.no_op"),
-    }
-}
-
-pub(crate) fn position(index: u32, term: u32) -> String {
-    format!("({index}, {term})")
+pub(crate) fn position_field(name: &'static str, Position { index, term }: Position) -> Field {
+    field(name, format!("({index}, {term})"))
 }
 
 /// Returns the inspector fields of an `AppendEntries` response, starting with `term`.

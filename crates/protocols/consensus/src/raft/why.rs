@@ -131,11 +131,8 @@ impl Poll {
     /// Says that the candidate has too few votes so far.
     pub(crate) fn undecided(self, voters: impl Voters) -> Decision {
         let text = text!("raft.why.undecided", term = self.term, nodes = voters.counted(self.votes));
-        Decision::cause(text).awaiting((voters.servers() - self.answered).nodes()).uses((
-            self.kind,
-            self.candidate,
-            self.term,
-        ))
+        let silent = voters.servers() - self.answered;
+        Decision::cause(text).awaiting(silent.nodes()).uses((self.kind, self.candidate, self.term))
     }
 }
 
@@ -168,10 +165,10 @@ pub(crate) fn denial(kind: &'static str, me: ProcessId, voter: Voter, request: V
     let own = voter.last_log;
     let (weight, reason) = match voter.voted_for {
         _ if term < voter.term => (Weight::Cause, text!("raft.why.denies.term", term, own = voter.term)),
-        Some(vote) if vote != candidate && term == voter.term => (
-            Weight::Cause,
-            text!(if vote == me { "raft.why.denies.itself" } else { "raft.why.denies.voted" }, vote, term),
-        ),
+        Some(vote) if vote != candidate && term == voter.term => {
+            let key = if vote == me { "raft.why.denies.itself" } else { "raft.why.denies.voted" };
+            (Weight::Cause, text!(key, vote, term))
+        }
         _ if !is_behind(theirs, own) => return None,
         _ if theirs.term == own.term || theirs.index == 0 => {
             (Weight::Step, text!("raft.why.denies.shorter", candidate, own = own.index, other = theirs.index))
@@ -355,8 +352,7 @@ impl Node {
     }
 
     pub(super) fn copies(&self, cx: &Cx<'_, Raft>) -> Copies<'_, Command, NodeSet> {
-        let progress = if let Role::Leader { progress } = &self.role { &progress[..] } else { &[] };
-        let matched = progress.iter().map(|replica| replica.matched).collect();
+        let matched = self.progress().iter().map(|replica| replica.matched).collect();
         Copies { log: &self.durable.log, commit: self.commit, matched, voters: servers(cx) }
     }
 

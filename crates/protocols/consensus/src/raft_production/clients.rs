@@ -4,9 +4,10 @@
 use super::node::{Node, Role};
 use super::properties::MonitorEvent;
 use super::storage::Content;
-use super::{Config, Mutant, RaftProduction, Reads, why};
+use super::{Config, Cx, Mutant, RaftProduction, Reads, why};
+use crate::raft::node::note_redirect;
 use crate::raft::why::{redirects, repeats};
-use consistory_kernel::{Cx, Fact, ProcessId, Request, Response, Time, trace};
+use consistory_kernel::{Fact, ProcessId, Request, Response, Time, trace};
 use consistory_protocol_api::blocks::kv::Op;
 use consistory_protocol_api::blocks::raft::log::Command;
 use consistory_protocol_api::blocks::raft::rules::number;
@@ -23,7 +24,7 @@ pub(super) struct Read {
 }
 
 impl Node {
-    pub(super) fn on_request(&mut self, cx: &mut Cx<'_, RaftProduction>, request: &Request<RaftProduction>) {
+    pub(super) fn on_request(&mut self, cx: &mut Cx<'_>, request: &Request<RaftProduction>) {
         let Request { client, serial, op } = *request;
         trace!(cx, "request", client, serial);
         let Some(state) = self.leader_state() else { return self.redirect(cx, client, serial) };
@@ -36,10 +37,8 @@ impl Node {
             trace!(cx, "redirect-target", transferee);
             let text = || text!("raft-production.sends_on", client, to = transferee);
             because(cx, || Decision::cause(text()).for_request(client, serial));
-            cx.note(
-                "raft-production.sends_on",
-                &[("client", Fact::Process(client)), ("to", Fact::Process(transferee))],
-            );
+            let facts = [("client", Fact::Process(client)), ("to", Fact::Process(transferee))];
+            cx.note("raft-production.sends_on", &facts);
             return cx.reply(client, serial, Response::Redirect(Some(transferee)));
         }
         trace!(cx, "append-command");
@@ -49,34 +48,30 @@ impl Node {
                 cx.reply(client, serial, Response::Done(reply.clone()));
             }
             Some((last, _)) if *last > serial => {}
-            _ if self.uncommitted_request(client, serial).is_some() => {}
+            _ if self.is_uncommitted(client, serial) => {}
             _ => self.append_as_leader(cx, Content::Command(Command::Client { client, serial, op })),
         }
     }
 
     /// Redirects a client to the leader. A non-voter may never hear from a leader, and a candidate may have been
     /// removed without knowing it, so without a known leader these suggest their known voters in round-robin order.
-    fn redirect(&mut self, cx: &mut Cx<'_, RaftProduction>, client: ProcessId, serial: u32) {
+    fn redirect(&mut self, cx: &mut Cx<'_>, client: ProcessId, serial: u32) {
         let voters = self.members().voting();
-        let client_fact = ("client", Fact::Process(client));
         let expects_leader = self.leader.is_some() || matches!(self.role, Role::Follower) && voters.contains(cx.me());
         let others = || voters.without(cx.me()).nodes();
         let next = others().find(|id| *id > self.last_redirect).or_else(|| others().next()).filter(|_| !expects_leader);
         if let Some(to) = next {
             self.last_redirect = to;
-            cx.note("raft-production.refers", &[client_fact, ("to", Fact::Process(to))]);
+            cx.note("raft-production.refers", &[("client", Fact::Process(client)), ("to", Fact::Process(to))]);
         } else {
-            cx.note(
-                "raft.redirected",
-                &[client_fact, ("leader", self.leader.map_or(Fact::Word("raft.nobody"), Fact::Process))],
-            );
+            note_redirect(cx, client, self.leader);
         }
         because(cx, || redirects(cx.me(), self.leader, client, serial));
         trace!(cx, "redirect", next.or(self.leader));
         cx.reply(client, serial, Response::Redirect(next.or(self.leader)));
     }
 
-    fn on_read(&mut self, cx: &mut Cx<'_, RaftProduction>, read: Read) {
+    fn on_read(&mut self, cx: &mut Cx<'_>, read: Read) {
         let is_leased = self.holds_lease(cx.config(), cx.now());
         let client = read.client;
         let Role::Leader(state) = &mut self.role else { return };
@@ -107,7 +102,7 @@ impl Node {
     }
 
     /// Responds to the confirmed reads. The state machine is at the commit index, and so at or past their read index.
-    pub(super) fn serve_reads(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    pub(super) fn serve_reads(&mut self, cx: &mut Cx<'_>) {
         let knows_commit = self.has_committed_in_term() || cx.has_mutant(Mutant::ReadBeforeCommit);
         let members = self.members();
         while let Role::Leader(state) = &mut self.role
@@ -130,34 +125,29 @@ impl Node {
         }
     }
 
-    fn respond_to_read(&mut self, cx: &mut Cx<'_, RaftProduction>, read: Read, note: &'static str) {
+    fn respond_to_read(&mut self, cx: &mut Cx<'_>, read: Read, note: &'static str) {
         cx.note(note, &[("client", Fact::Process(read.client)), ("index", number(self.commit))]);
         cx.reply(read.client, read.serial, Response::Done(self.store.execute(read.op)));
     }
 
     /// Returns whether this server may serve reads locally when its clock reads `clock`.
     pub(super) fn holds_lease(&self, config: &Config, clock: Time) -> bool {
-        let Some(state) = self.leader_state().filter(|state| config.reads == Reads::Lease && !state.lease_revoked)
-        else {
-            return false;
-        };
-        self.has_committed_in_term()
-            && self.members().is_quorum(state.nodes_where(&|replica| replica.context.until > clock))
+        let Some(state) = self.leader_state() else { return false };
+        let is_granted = || self.members().is_quorum(state.nodes_where(&|replica| replica.context.until > clock));
+        config.reads == Reads::Lease && !state.lease_revoked && self.has_committed_in_term() && is_granted()
     }
 
-    /// Returns the index of the uncommitted entry that holds a client's request.
-    fn uncommitted_request(&self, client: ProcessId, serial: u32) -> Option<u32> {
-        let log = &self.durable.log;
-        (self.commit + 1..=log.last_index()).find(|index| {
-            let Some(Content::Command(command)) = log.entry(*index).map(|entry| entry.command) else { return false };
-            command.is_request(client, serial)
-        })
+    /// Returns whether an uncommitted entry holds a client's request.
+    fn is_uncommitted(&self, client: ProcessId, serial: u32) -> bool {
+        let mut entries =
+            (self.commit + 1..=self.durable.log.last_index()).filter_map(|index| self.durable.log.entry(index));
+        entries.any(|entry| matches!(entry.command, Content::Command(command) if command.is_request(client, serial)))
     }
 }
 
 /// Returns the expiry of a lease requested now, or 0 without leases. A tenth is reserved for clock drift of up to 5 %
 /// either way.
-pub(super) fn lease_expiry(cx: &Cx<'_, RaftProduction>) -> Time {
+pub(super) fn lease_expiry(cx: &Cx<'_>) -> Time {
     let Config { reads, lease, .. } = *cx.config();
     if reads == Reads::Lease { cx.now() + lease - lease / 10 } else { 0 }
 }

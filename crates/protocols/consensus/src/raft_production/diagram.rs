@@ -15,7 +15,7 @@ use crate::raft::diagram::{self as raft, append_label, outcome_label};
 use crate::raft::view::TERM;
 use consistory_kernel::{NodeSet, ProcessId, Time, Violation, World};
 use consistory_protocol_api::Render;
-use consistory_protocol_api::blocks::conflict::{Contradiction, fact, stated, worded};
+use consistory_protocol_api::blocks::conflict::{Contradiction, Fact, fact, stated, worded};
 use consistory_protocol_api::blocks::log_diagram::{self, LogSource, entry_key, pair_text};
 use consistory_protocol_api::blocks::log_evidence;
 use consistory_protocol_api::blocks::raft::log;
@@ -162,11 +162,7 @@ fn seats(world: &World<RaftProduction>, logs: &Logs, log: &Log) -> Vec<Seats> {
             let is_of_current_term = |index| node.durable.log.term(index) == Some(node.term());
             // Find the entry for which the leader is collecting confirmations.
             let Some(entry) = log_diagram::awaited(logs, log, is_of_current_term) else { return Vec::new() };
-            let confirmed: NodeSet = nodes(world)
-                .zip(&state.progress)
-                .filter(|(other, progress)| *other == id || progress.matched >= entry.index)
-                .map(|(other, _)| other)
-                .collect();
+            let confirmed = state.nodes_where(&|replica| replica.matched >= entry.index).with(id);
             if is_joint {
                 return joint_seats(confirmed, if entry.is_committed { Tone::Good } else { entry.tone });
             }
@@ -242,11 +238,8 @@ fn note(world: &World<RaftProduction>) -> Text {
     let commit_text = |key| text!(key, commit = number(node.commit), index = number(last));
     if members.is_joint() {
         let is_pending = node.commit < last;
-        return commit_text(if is_pending {
-            "raft-production.diagram.joint_waits"
-        } else {
-            "raft-production.diagram.joint"
-        });
+        let key = if is_pending { "raft-production.diagram.joint_waits" } else { "raft-production.diagram.joint" };
+        return commit_text(key);
     }
     let quorum = majority(members.voters);
     if members.voters.count() == world.node_count()
@@ -324,18 +317,13 @@ pub(super) fn violation(world: &World<RaftProduction>, violation: &Violation) ->
             let sentence = pair_text("raft-production.diagram.disjoint", rival, leader).with("index", number(index));
             let sentence =
                 sentence.with("stored", names(world, &stored)).with("voters", names(world, &voters.to_vec()));
-            let mut can_elect = stated("raft-production.conflict.can_elect", "voters");
-            for voter in voters.nodes() {
-                can_elect = can_elect.shown_by(voter);
-            }
+            let can_elect = stated("raft-production.conflict.can_elect", "voters");
+            let can_elect = voters.nodes().fold(can_elect, Fact::shown_by);
+            let committed_on = stated("raft-production.conflict.committed_on", "stored");
             Alert::new(sentence)
                 .contrasting(stored.into_iter().map(|id| entry_key(id, index)))
                 .marking(voters.nodes().map(|id| entry_key(id, index)))
-                .despite(
-                    "raft-production.conflict.disjoint",
-                    stated("raft-production.conflict.committed_on", "stored"),
-                    can_elect,
-                )
+                .despite("raft-production.conflict.disjoint", committed_on, can_elect)
         }
         (properties::SUCCESSOR_READY, &[one, other]) => {
             let is_one_leader = world.node(one).and_then(Node::leader_state).is_some();

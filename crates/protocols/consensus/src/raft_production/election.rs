@@ -4,9 +4,9 @@ use super::message::{Campaign, EchoContext, Message};
 use super::node::{LeaderState, Node, Progress, Role};
 use super::properties::MonitorEvent;
 use super::storage::Content;
-use super::{Config, Mutant, RaftProduction, Reads, Timer, why};
+use super::{Config, Cx, Mutant, Reads, Timer, why};
 use crate::raft::why::{VOTE, elected, role};
-use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId, Time, trace};
+use consistory_kernel::{Fact, MarkKind, NodeSet, ProcessId, Time, trace};
 use consistory_protocol_api::blocks::raft::log::{Command, Position};
 use consistory_protocol_api::blocks::raft::rules;
 use consistory_protocol_api::blocks::raft::rules::{VoteRequest, Voter, note_vote, number};
@@ -14,7 +14,7 @@ use consistory_protocol_api::decisions::{Decision, because, listed};
 use consistory_scene::text;
 
 impl Node {
-    pub(super) fn on_election_timeout(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    pub(super) fn on_election_timeout(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "election-timeout");
         if self.has_granted_lease(cx.config()) {
             cx.note("raft-production.bound", &[]);
@@ -30,7 +30,7 @@ impl Node {
         }
     }
 
-    pub(super) fn campaign(&mut self, cx: &mut Cx<'_, RaftProduction>, campaign: Campaign) {
+    pub(super) fn campaign(&mut self, cx: &mut Cx<'_>, campaign: Campaign) {
         let me = cx.me();
         let term = self.term() + 1;
         self.become_follower(cx);
@@ -62,7 +62,7 @@ impl Node {
     /// Handles a pre-vote request. A pre-vote is not binding: nothing is persisted and no timer is reset.
     ///
     /// §9.6 also requires that the voter has not heard from a leader recently: see [`Node::ignores_candidates`].
-    pub(super) fn on_pre_vote(&mut self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, term: u32, last: Position) {
+    pub(super) fn on_pre_vote(&mut self, cx: &mut Cx<'_>, from: ProcessId, term: u32, last: Position) {
         let request = VoteRequest { candidate: from, term, last_log: last };
         let granted = self.should_grant_vote(cx, request);
         because(cx, || why::vote(self, cx.me(), why::PRE_VOTE, request, granted));
@@ -77,13 +77,7 @@ impl Node {
     }
 
     /// Handles a vote request regardless of this server's configuration, because the candidate's may be newer (§4.1).
-    pub(super) fn on_request_vote(
-        &mut self,
-        cx: &mut Cx<'_, RaftProduction>,
-        from: ProcessId,
-        term: u32,
-        last: Position,
-    ) {
+    pub(super) fn on_request_vote(&mut self, cx: &mut Cx<'_>, from: ProcessId, term: u32, last: Position) {
         let request = VoteRequest { candidate: from, term, last_log: last };
         let granted = self.should_grant_vote(cx, request);
         because(cx, || why::vote(self, cx.me(), VOTE, request, granted));
@@ -99,7 +93,7 @@ impl Node {
     }
 
     /// Applies Raft's vote rule, and also denies the vote if the requested term already has another leader.
-    fn should_grant_vote(&self, cx: &mut Cx<'_, RaftProduction>, request: VoteRequest) -> bool {
+    fn should_grant_vote(&self, cx: &mut Cx<'_>, request: VoteRequest) -> bool {
         trace!(cx, "request-vote", request.candidate);
         let voter = Voter { term: self.term(), voted_for: self.durable.vote, last_log: self.durable.log.last() };
         if !rules::should_grant_vote(cx, voter, request) {
@@ -115,7 +109,7 @@ impl Node {
     }
 
     /// Counts a response to the current campaign.
-    pub(super) fn record_vote(&mut self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, granted: bool) {
+    pub(super) fn record_vote(&mut self, cx: &mut Cx<'_>, from: ProcessId, granted: bool) {
         let (members, term) = (self.members(), self.term());
         let Role::Candidate { campaign, votes, refused } = &mut self.role else { return };
         if granted {
@@ -147,7 +141,7 @@ impl Node {
         }
     }
 
-    fn become_leader(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    fn become_leader(&mut self, cx: &mut Cx<'_>) {
         for timer in [Timer::Election, Timer::Loyalty] {
             cx.cancel_timer(timer);
         }
@@ -166,7 +160,7 @@ impl Node {
     }
 
     /// Steps down if no quorum has responded for an election timeout.
-    pub(super) fn check_quorum(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    pub(super) fn check_quorum(&mut self, cx: &mut Cx<'_>) {
         let Some(state) = self.leader_state() else { return };
         trace!(cx, "check-quorum", state.heard.with(cx.me()));
         if cx.config().check_quorum && !self.members().is_quorum(state.heard.with(cx.me())) {
@@ -188,7 +182,7 @@ impl Node {
 
     /// Starts the period in which this server supports no other candidate: the minimum election timeout, or the lease
     /// if that is longer.
-    pub(super) fn start_stickiness(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    pub(super) fn start_stickiness(&mut self, cx: &mut Cx<'_>) {
         let lease = if cx.config().reads == Reads::Lease { cx.config().lease } else { 0 };
         self.is_sticky = true;
         cx.set_timer_after(Timer::Loyalty, cx.config().election_timeout.0.max(lease));
@@ -196,7 +190,7 @@ impl Node {
 
     /// Forgets a leader that the operator knows to be dead, which ends stickiness early. A granted lease cannot be
     /// revoked.
-    pub(super) fn forget_leader(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    pub(super) fn forget_leader(&mut self, cx: &mut Cx<'_>) {
         if self.has_granted_lease(cx.config()) {
             cx.note("raft-production.bound", &[]);
         } else if self.leader_state().is_none() && self.leader.take().is_some() {

@@ -19,7 +19,6 @@ mod election;
 pub(crate) mod members;
 pub mod message;
 pub mod node;
-mod oracle;
 pub(crate) mod properties;
 mod reconfiguration;
 mod replication;
@@ -32,10 +31,12 @@ mod view;
 mod why;
 
 use crate::raft;
-use consistory_kernel::{Cx, Event, MS, Parameter, Protocol, Time, choices};
+use consistory_kernel::{Event, MS, Parameter, Protocol, Time, choices};
 use consistory_protocol_api::{Parameters, mutants};
 
 consistory_protocol_api::register!(RaftProduction);
+
+type Cx<'a> = consistory_kernel::Cx<'a, RaftProduction>;
 
 /// The Raft protocol with production extensions.
 #[derive(Clone, Copy, Debug)]
@@ -60,7 +61,7 @@ pub struct Config {
     pub reads: Reads,
     /// How long a follower refuses other candidates when reads use leases. It is fixed for a run, because a restarted
     /// server must know what it may have granted.
-    #[parameter(fixed, duration = MS..=60_000 * MS, default = raft::Config::paper().election_timeout.0)]
+    #[parameter(fixed, duration = MS..=60_000 * MS, default = raft::Config::default().election_timeout.0)]
     pub lease: Time,
     /// Whether a leader transfers leadership to its successor, rather than just stepping down.
     #[parameter(live, switch, default = true)]
@@ -78,13 +79,13 @@ pub struct Config {
     #[parameter(fixed, number = 0..=8, default = 0)]
     pub spares: u32,
     /// The election timeout is drawn from this range, both ends included.
-    #[parameter(live, range = MS..=60_000 * MS, default = raft::Config::paper().election_timeout)]
+    #[parameter(live, range = MS..=60_000 * MS, default = raft::Config::default().election_timeout)]
     pub election_timeout: (Time, Time),
     /// The heartbeat interval.
-    #[parameter(live, duration = MS..=60_000 * MS, default = raft::Config::paper().heartbeat)]
+    #[parameter(live, duration = MS..=60_000 * MS, default = raft::Config::default().heartbeat)]
     pub heartbeat: Time,
     /// Maximum number of entries in one `AppendEntries`.
-    #[parameter(live, number = 1..=1_000, default = raft::Config::paper().batch)]
+    #[parameter(live, number = 1..=1_000, default = raft::Config::default().batch)]
     pub batch: u32,
 }
 
@@ -180,11 +181,11 @@ impl Protocol for RaftProduction {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Self::Durable) -> Self::Node {
+    fn start(cx: &mut Cx<'_>, durable: &Self::Durable) -> Self::Node {
         node::Node::start(cx, durable)
     }
 
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
+    fn step(cx: &mut Cx<'_>, node: &mut Self::Node, event: Event<Self>) {
         node.step(cx, event);
     }
 

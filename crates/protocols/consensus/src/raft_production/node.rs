@@ -5,9 +5,9 @@ use super::members::Members;
 use super::message::{Campaign, Change, EchoContext, Message, Order};
 use super::properties::MonitorEvent;
 use super::storage::{Durable, Write};
-use super::{Mutant, RaftProduction, Reads, Timer, why};
+use super::{Cx, Mutant, RaftProduction, Reads, Timer, why};
 use crate::raft::why::{each, higher_term, loads, role, starts};
-use consistory_kernel::{Cx, Event, Fact, MarkKind, NodeSet, ProcessId, Response, Time, trace};
+use consistory_kernel::{Event, Fact, MarkKind, NodeSet, ProcessId, Response, Time, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::kv::Store;
 use consistory_protocol_api::blocks::raft::rules::number;
@@ -115,7 +115,7 @@ impl LeaderState {
 }
 
 impl Node {
-    pub(super) fn start(cx: &mut Cx<'_, RaftProduction>, durable: &Durable) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, durable: &Durable) -> Self {
         cx.report_epoch(u64::from(durable.term));
         trace!(cx, "start", durable.term);
         let mut node = Self {
@@ -141,7 +141,7 @@ impl Node {
         node
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, RaftProduction>, event: Event<RaftProduction>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<RaftProduction>) {
         self.events.0.clear();
         self.clock = Unhashed(cx.now());
         match event {
@@ -165,7 +165,7 @@ impl Node {
         self.advance_change(cx);
     }
 
-    fn on_message(&mut self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, message: Message) {
+    fn on_message(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: Message) {
         let term = message.term();
         if matches!(message, Message::PreVote(..)) {
             self.events.0.push(MonitorEvent::PreVoteReceived(from));
@@ -185,11 +185,8 @@ impl Node {
                 trace!(cx, "step-down");
                 role(cx, || why::if_voter(self, cx.me(), higher_term(self.leader_state().is_some(), term, from)));
                 if self.leader_state().is_some() {
-                    cx.mark(
-                        MarkKind::Milestone,
-                        "raft.stepped_down",
-                        &[("term", number(term)), ("because", Fact::Process(from))],
-                    );
+                    let facts = [("term", number(term)), ("because", Fact::Process(from))];
+                    cx.mark(MarkKind::Milestone, "raft.stepped_down", &facts);
                 }
                 self.become_follower(cx);
                 self.set_term(cx, term, None);
@@ -200,6 +197,7 @@ impl Node {
             trace!(cx, "response");
         }
         let ignores_stale = cx.has_mutant(Mutant::IgnoreStalePreVotes);
+        let is_current = term == self.term() || cx.has_mutant(Mutant::CountOldResponses);
         match message {
             Message::PreVote(..) if ignores_stale && term < self.term() => {
                 trace!(cx, "request-vote", from);
@@ -227,17 +225,9 @@ impl Node {
             {
                 self.record_vote(cx, from, granted);
             }
-            Message::Vote(_, granted)
-                if !self.is_pre_candidate() && (term == self.term() || cx.has_mutant(Mutant::CountOldResponses)) =>
-            {
-                self.record_vote(cx, from, granted);
-            }
+            Message::Vote(_, granted) if is_current && !self.is_pre_candidate() => self.record_vote(cx, from, granted),
             Message::AppendEntries(_, append) => self.on_append_entries(cx, from, term, &append),
-            Message::Appended(_, outcome, context)
-                if term == self.term() || cx.has_mutant(Mutant::CountOldResponses) =>
-            {
-                self.on_appended(cx, from, outcome, context);
-            }
+            Message::Appended(_, outcome, context) if is_current => self.on_appended(cx, from, outcome, context),
             Message::TimeoutNow(_) if term == self.term() && self.may_campaign(cx.me()) => {
                 trace!(cx, "timeout-now", from);
                 role(cx, || Decision::step(text!("raft-production.why.succeeds", term = term + 1, leader = from)));
@@ -251,34 +241,30 @@ impl Node {
     }
 
     /// Notes that a message is ignored because of its term.
-    fn note_stale(&self, cx: &mut Cx<'_, RaftProduction>, key: &'static str, from: ProcessId, term: u32) {
+    fn note_stale(&self, cx: &mut Cx<'_>, key: &'static str, from: ProcessId, term: u32) {
         because(cx, || Decision::step(text!(key, from, term, current = self.term())));
         cx.note(key, &[("from", Fact::Process(from)), ("term", number(term)), ("current", number(self.term()))]);
     }
 
     /// Converts to a follower with no known leader.
-    pub(super) fn become_follower(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    pub(super) fn become_follower(&mut self, cx: &mut Cx<'_>) {
         self.leader = None;
-        match core::mem::replace(&mut self.role, Role::Follower) {
-            Role::Follower | Role::Candidate { .. } => {}
-            Role::Leader(state) => {
-                for timer in [Timer::Heartbeat, Timer::Check, Timer::Transfer] {
-                    cx.cancel_timer(timer);
-                }
-                for read in state.reads {
-                    cx.reply(read.client, read.serial, Response::Redirect(None));
-                }
-                Self::reset_election_timer(cx);
-            }
+        let Role::Leader(state) = core::mem::replace(&mut self.role, Role::Follower) else { return };
+        for timer in [Timer::Heartbeat, Timer::Check, Timer::Transfer] {
+            cx.cancel_timer(timer);
         }
+        for read in state.reads {
+            cx.reply(read.client, read.serial, Response::Redirect(None));
+        }
+        Self::reset_election_timer(cx);
     }
 
-    pub(super) fn set_term(&mut self, cx: &mut Cx<'_, RaftProduction>, term: u32, vote: Option<ProcessId>) {
+    pub(super) fn set_term(&mut self, cx: &mut Cx<'_>, term: u32, vote: Option<ProcessId>) {
         cx.apply_and_persist(&mut self.durable, Write::Term(term, vote));
         cx.report_epoch(u64::from(term));
     }
 
-    pub(super) fn reset_election_timer(cx: &mut Cx<'_, RaftProduction>) {
+    pub(super) fn reset_election_timer(cx: &mut Cx<'_>) {
         let (low, high) = cx.config().election_timeout;
         cx.set_timer(Timer::Election, low..=high);
     }

@@ -4,13 +4,15 @@ use super::members::Members;
 use super::node::Node;
 use super::{RaftProduction, Reads};
 use crate::raft::properties as basic;
-use consistory_kernel::{Map, MonitorReport, NodeSet, Observation, Observer, ProcessId, Time};
+use consistory_kernel::{Map, MonitorReport, NodeSet, Observer, ProcessId, Time};
 use consistory_protocol_api::blocks::acknowledged_writes::{AcknowledgedWrites, Effect};
 use consistory_protocol_api::blocks::applied_log::{AppliedLog, Unhashed};
 use consistory_protocol_api::blocks::raft::log::Position;
 use consistory_protocol_api::blocks::raft::rules::is_behind;
 use consistory_protocol_api::{Property, properties};
 use consistory_scene::Severity;
+
+type Observation<'a> = consistory_kernel::Observation<'a, RaftProduction>;
 
 /// Returns a property of basic Raft, citing a section of the dissertation instead of the paper.
 const fn inherited(number: u8, source: &'static str) -> Property {
@@ -128,7 +130,7 @@ struct ServerState {
 }
 
 impl Observer<RaftProduction> for Monitor {
-    fn observe(&mut self, world: &Observation<'_, RaftProduction>, report: &mut MonitorReport) {
+    fn observe(&mut self, world: &Observation<'_>, report: &mut MonitorReport) {
         self.states.resize(world.nodes.len(), ServerState::default());
         let me = world.changed;
         let Some(node) = world.node() else { return };
@@ -142,12 +144,10 @@ impl Observer<RaftProduction> for Monitor {
             self.drift_term = Unhashed(self.term);
         }
         if node.term() > self.term {
-            let is_backed = before.transfer_term == node.term() || before.members.is_quorum(before.pre_votes.with(me));
+            let backers = before.pre_votes.with(me);
             if world.config.pre_vote {
-                if !is_backed {
-                    self.minorities.0.entry(BACKED_TERMS).or_insert(before.pre_votes.with(me));
-                }
-                report.check(BACKED_TERMS, is_backed, &[me]);
+                let is_backed = before.transfer_term == node.term() || before.members.is_quorum(backers);
+                self.check_support(BACKED_TERMS, is_backed, me, backers, report);
             } else {
                 report.excuse(BACKED_TERMS);
             }
@@ -199,7 +199,7 @@ impl Monitor {
     /// Checks one event of a server whose configuration was `members` at the start of the step.
     fn on_event(
         &mut self,
-        world: &Observation<'_, RaftProduction>,
+        world: &Observation<'_>,
         node: &Node,
         members: Members,
         event: MonitorEvent,
@@ -214,22 +214,15 @@ impl Monitor {
             MonitorEvent::PreVoteGranted(..) | MonitorEvent::PreVoteAnswered => {}
             MonitorEvent::PreVoteReceived(candidate) => {
                 let is_answered = node.events.0.iter().any(|event| matches!(event, MonitorEvent::PreVoteAnswered));
-                report.check(
-                    PRE_VOTES_ANSWERED,
-                    is_answered || node.ignores_candidates(world.config),
-                    &[me, candidate],
-                );
+                let holds = is_answered || node.ignores_candidates(world.config);
+                report.check(PRE_VOTES_ANSWERED, holds, &[me, candidate]);
             }
             MonitorEvent::Elected => self.on_leader(world, node, report),
             MonitorEvent::ResponseReceived(from) => self.states[me.index()].heard.insert(from),
             MonitorEvent::QuorumChecked => {
-                let heard = core::mem::take(&mut self.states[me.index()].heard);
+                let heard = core::mem::take(&mut self.states[me.index()].heard).with(me);
                 if world.config.check_quorum {
-                    let is_in_touch = members.is_quorum(heard.with(me));
-                    if !is_in_touch {
-                        self.minorities.0.entry(LEADER_IN_TOUCH).or_insert(heard.with(me));
-                    }
-                    report.check(LEADER_IN_TOUCH, is_in_touch, &[me]);
+                    self.check_support(LEADER_IN_TOUCH, members.is_quorum(heard), me, heard, report);
                 } else {
                     report.excuse(LEADER_IN_TOUCH);
                 }
@@ -266,7 +259,7 @@ impl Monitor {
         }
     }
 
-    fn on_leader(&mut self, world: &Observation<'_, RaftProduction>, node: &Node, report: &mut MonitorReport) {
+    fn on_leader(&mut self, world: &Observation<'_>, node: &Node, report: &mut MonitorReport) {
         let me = world.changed;
         let term = node.term();
         let log = &node.durable.log;
@@ -295,6 +288,14 @@ impl Monitor {
         }
     }
 
+    /// Reports whether server `id` has enough support, and keeps the first set of `nodes` that was too small.
+    fn check_support(&mut self, property: u8, holds: bool, id: ProcessId, nodes: NodeSet, report: &mut MonitorReport) {
+        if !holds {
+            self.minorities.0.entry(property).or_insert(nodes);
+        }
+        report.check(property, holds, &[id]);
+    }
+
     /// Reports a check of the lease of leader `id`, unless a clock has drifted during its term.
     fn check_lease(&self, id: ProcessId, term: u32, is_exclusive: bool, report: &mut MonitorReport) {
         if term <= self.drift_term.0 {
@@ -305,13 +306,7 @@ impl Monitor {
     }
 
     /// Checks that no server without the committed entry leads a later term or could be elected.
-    fn on_commit(
-        &mut self,
-        world: &Observation<'_, RaftProduction>,
-        node: &Node,
-        index: u32,
-        report: &mut MonitorReport,
-    ) {
+    fn on_commit(&mut self, world: &Observation<'_>, node: &Node, index: u32, report: &mut MonitorReport) {
         let term = node.term();
         let chain = node.durable.log.chain(index);
         self.committed.insert(term, (index, chain));

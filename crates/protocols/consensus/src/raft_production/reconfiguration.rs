@@ -5,9 +5,9 @@ use super::members::Members;
 use super::message::Change;
 use super::node::{LeaderState, Node, Role};
 use super::storage::Content;
-use super::{Changes, Config, Mutant, RaftProduction, Timer, why};
+use super::{Changes, Config, Cx, Mutant, Timer, why};
 use crate::raft::why::role;
-use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, trace};
+use consistory_kernel::{Fact, MarkKind, NodeSet, trace};
 use consistory_protocol_api::blocks::raft::rules::number;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::{Arg, text};
@@ -40,7 +40,7 @@ impl Plan {
     }
 
     /// Marks the line of the pseudocode that this step executes, given the `current` configuration.
-    fn trace(&self, cx: &Cx<'_, RaftProduction>, current: Members) {
+    fn trace(&self, cx: &Cx<'_>, current: Members) {
         if matches!(self, Self::Done) {
             return;
         }
@@ -72,7 +72,7 @@ impl Change {
 }
 
 impl Node {
-    pub(super) fn on_change(&mut self, cx: &mut Cx<'_, RaftProduction>, change: Change) {
+    pub(super) fn on_change(&mut self, cx: &mut Cx<'_>, change: Change) {
         self.requested_change = Some(change);
         if let Role::Leader(state) = &mut self.role {
             (state.available, state.was_catching_up) = (NodeSet::EMPTY, false);
@@ -90,7 +90,7 @@ impl Node {
 
     /// Aborts the requested change if it has waited since the last quorum check for a learner that has not responded.
     /// "The leader should also abort the change if the new server is unavailable" (§4.2.1).
-    pub(super) fn check_learners(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    pub(super) fn check_learners(&mut self, cx: &mut Cx<'_>) {
         let Some(state) = self.leader_state() else { return };
         let awaited = match self.plan(state, cx.config(), &|rule| cx.has_mutant(rule)) {
             Plan::CatchUp(learners) => learners,
@@ -107,7 +107,7 @@ impl Node {
     }
 
     /// Advances the requested membership change as far as is currently safe.
-    pub(super) fn advance_change(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    pub(super) fn advance_change(&mut self, cx: &mut Cx<'_>) {
         while let Some(state) = self.leader_state() {
             if !self.may_campaign(cx.me()) {
                 trace!(cx, "retire");
@@ -128,7 +128,7 @@ impl Node {
         }
     }
 
-    fn append_members(&mut self, cx: &mut Cx<'_, RaftProduction>, members: Members) {
+    fn append_members(&mut self, cx: &mut Cx<'_>, members: Members) {
         because(cx, || why::reconfigures(self, members));
         let Role::Leader(state) = &mut self.role else { return };
         state.catch_up_index = self.durable.log.last_index() + 1;
@@ -138,11 +138,8 @@ impl Node {
         } else {
             ("raft-production.change.appends", ("learners", count(members.learners)))
         };
-        cx.mark(
-            MarkKind::Milestone,
-            key,
-            &[("index", number(state.catch_up_index)), ("voters", count(members.voters)), others],
-        );
+        let facts = [("index", number(state.catch_up_index)), ("voters", count(members.voters)), others];
+        cx.mark(MarkKind::Milestone, key, &facts);
         // New voters get a full election timeout to respond.
         cx.set_timer_after(Timer::Check, cx.config().election_timeout.1);
         self.append_as_leader(cx, Content::Members(members));

@@ -4,9 +4,9 @@ use super::message::{AppendArgs, EchoContext, Message};
 use super::node::{Node, ProgressState, Role};
 use super::properties::MonitorEvent;
 use super::storage::{Content, Write};
-use super::{Mutant, RaftProduction, Timer, clients, why};
+use super::{Cx, Mutant, RaftProduction, Timer, clients, why};
 use crate::raft::why::{each, follows, receives, role};
-use consistory_kernel::{Cx, Fact, NodeSet, ProcessId, Response, trace};
+use consistory_kernel::{Fact, NodeSet, ProcessId, Response, trace};
 use consistory_protocol_api::blocks::acknowledged_writes::Effect;
 use consistory_protocol_api::blocks::kv::Op;
 use consistory_protocol_api::blocks::raft::log::{Command, Log, Position, RaftEntry};
@@ -18,7 +18,7 @@ use consistory_scene::text;
 use std::rc::Rc;
 
 impl Node {
-    pub(super) fn append_as_leader(&mut self, cx: &mut Cx<'_, RaftProduction>, content: Content) {
+    pub(super) fn append_as_leader(&mut self, cx: &mut Cx<'_>, content: Content) {
         let term = self.term();
         cx.apply_and_persist(&mut self.durable, Write::Append(Rc::new(RaftEntry { term, command: content })));
         if let Content::Command(command) = content {
@@ -30,7 +30,7 @@ impl Node {
         }
     }
 
-    pub(super) fn on_heartbeat(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    pub(super) fn on_heartbeat(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "heartbeat");
         trace!(cx, "send-heartbeats");
         self.broadcast(cx);
@@ -38,7 +38,7 @@ impl Node {
     }
 
     /// Sends `AppendEntries` to every peer, even if it is up to date.
-    pub(super) fn broadcast(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    pub(super) fn broadcast(&mut self, cx: &mut Cx<'_>) {
         for peer in self.recipients().without(cx.me()).nodes() {
             self.send_entries(cx, peer);
         }
@@ -51,7 +51,7 @@ impl Node {
     }
 
     /// Advances the commit index, and sends each peer any new entries or new commit index.
-    fn replicate(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    fn replicate(&mut self, cx: &mut Cx<'_>) {
         let recipients = self.recipients().without(cx.me());
         self.maybe_advance_commit(cx);
         for peer in recipients.nodes() {
@@ -64,7 +64,7 @@ impl Node {
         }
     }
 
-    fn send_entries(&mut self, cx: &mut Cx<'_, RaftProduction>, peer: ProcessId) {
+    fn send_entries(&mut self, cx: &mut Cx<'_>, peer: ProcessId) {
         let Role::Leader(state) = &mut self.role else { return };
         let log = &self.durable.log;
         let replica = &mut state.progress[peer.index()];
@@ -84,13 +84,7 @@ impl Node {
         cx.send(peer, Message::AppendEntries(self.durable.term, append));
     }
 
-    pub(super) fn on_append_entries(
-        &mut self,
-        cx: &mut Cx<'_, RaftProduction>,
-        from: ProcessId,
-        term: u32,
-        append: &AppendArgs,
-    ) {
+    pub(super) fn on_append_entries(&mut self, cx: &mut Cx<'_>, from: ProcessId, term: u32, append: &AppendArgs) {
         let facts = [("leader", Fact::Process(from)), ("term", number(term))];
         trace!(cx, "append-entries", from);
         trace!(cx, "append-term", term, self.term());
@@ -112,12 +106,8 @@ impl Node {
         self.requested_change = None;
         self.start_stickiness(cx);
         Self::reset_election_timer(cx);
-        let request = AppendRequest {
-            leader: from,
-            previous: append.previous,
-            entries: &append.entries,
-            leader_commit: append.commit,
-        };
+        let AppendArgs { previous, ref entries, commit: leader_commit, .. } = *append;
+        let request = AppendRequest { leader: from, previous, entries, leader_commit };
         each(cx, || receives(cx.me(), &self.durable.log, self.commit, request));
         let outcome = rules::append_entries(cx, self, request);
         cx.send(from, Message::Appended(term, outcome, append.context));
@@ -125,7 +115,7 @@ impl Node {
 
     pub(super) fn on_appended(
         &mut self,
-        cx: &mut Cx<'_, RaftProduction>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         outcome: AppendResult,
         context: EchoContext,
@@ -153,10 +143,8 @@ impl Node {
                 }
             }
         }
-        replica.context = EchoContext {
-            round: replica.context.round.max(context.round),
-            until: replica.context.until.max(context.until),
-        };
+        replica.context.round = replica.context.round.max(context.round);
+        replica.context.until = replica.context.until.max(context.until);
         trace!(cx, "appended", from, replica.matched);
         state.heard.insert(from);
         state.available.insert(from);
@@ -172,7 +160,7 @@ impl Node {
 
     /// Advances the commit index as far as a quorum allows. A leader that is not a voter does not count itself
     /// (§4.2.2).
-    fn maybe_advance_commit(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    fn maybe_advance_commit(&mut self, cx: &mut Cx<'_>) {
         let members = self.members();
         let term = self.term();
         let log = &self.durable.log;
@@ -200,20 +188,20 @@ impl Follower<RaftProduction> for Node {
         &self.durable.log
     }
 
-    fn truncate_from(&mut self, cx: &mut Cx<'_, RaftProduction>, index: u32) {
+    fn truncate_from(&mut self, cx: &mut Cx<'_>, index: u32) {
         cx.apply_and_persist(&mut self.durable, Write::Truncate(index));
         // Committed entries are truncated only under a mutant or after a disk is lost.
         self.commit = self.commit.min(index - 1);
     }
 
-    fn append(&mut self, cx: &mut Cx<'_, RaftProduction>, entry: Rc<RaftEntry<Content>>) {
+    fn append(&mut self, cx: &mut Cx<'_>, entry: Rc<RaftEntry<Content>>) {
         if let Content::Members(members) = entry.command {
             role(cx, || Decision::cause(text!("raft-production.why.uses", configuration = why::described(members))));
         }
         cx.apply_and_persist(&mut self.durable, Write::Append(entry));
     }
 
-    fn commit_up_to(&mut self, cx: &mut Cx<'_, RaftProduction>, index: u32) {
+    fn commit_up_to(&mut self, cx: &mut Cx<'_>, index: u32) {
         while self.commit < index {
             self.commit += 1;
             let content = self.durable.log.entry(self.commit).map(|entry| entry.command);

@@ -3,15 +3,17 @@
 use super::members::Members;
 use super::message::{Change, Message, Order};
 use super::node::Node;
-use super::{Config, Mutant, RaftProduction, Reads, oracle, properties};
+use super::{Config, Mutant, RaftProduction, Reads, properties};
 use consistory_kernel::{ProcessId, Recipients, Setup, World};
+use consistory_protocol_api::blocks::oracle::{converged, require_linearizable, require_linearizable_with_leases};
 use consistory_protocol_api::blocks::replicated_log;
 use consistory_protocol_api::blocks::replicated_log::{ReplicatedLog, leader};
 use consistory_protocol_api::blocks::why::{alive, local_time};
 use consistory_protocol_api::capabilities::Testing;
 use consistory_protocol_api::key_settings::KeySetting;
+use consistory_protocol_api::oracle::{FinalState, OracleError};
 use consistory_protocol_api::settings::SettingNotes;
-use consistory_protocol_api::{MutantInfo, Names, Property, Spec, default_setup, folder, forward, names_of};
+use consistory_protocol_api::{MutantInfo, Names, Property, Spec, default_setup, folder, names_of};
 
 impl Spec for RaftProduction {
     folder!("raft-production");
@@ -76,11 +78,8 @@ impl Spec for RaftProduction {
     }
 
     fn setting_notes(node_count: u16, config: &Config, notes: &mut SettingNotes) {
-        notes.ignore_if(
-            node_count == 1,
-            &["check_quorum", "sticky", "transfer", "catch_up", "changes", "batch"],
-            "nodes",
-        );
+        let need_peers = &["check_quorum", "sticky", "transfer", "catch_up", "changes", "batch"];
+        notes.ignore_if(node_count == 1, need_peers, "nodes");
         notes.ignore_if(config.reads != Reads::Lease, &["lease", "jump"], "reads");
         let first = Members::first(node_count, config);
         let spares = u32::from(node_count - first.all().count());
@@ -138,7 +137,18 @@ impl Spec for RaftProduction {
         node.members().is_quorum(followers.map(|(id, _)| id).collect()) && node.commit == node.durable.log.last_index()
     }
 
-    forward!(oracle => oracle::check);
+    /// Requires that all members of the latest leader's configuration have the same state, and that a linearization of
+    /// the operations produces it.
+    fn oracle(state: &FinalState<'_, Self>) -> Result<(), OracleError> {
+        let leaders = state.nodes().map(|(_, node)| node).filter(|node| node.leader_state().is_some());
+        let leader = leaders.max_by_key(|node| node.term()).ok_or(OracleError::Violated("the election of a leader"))?;
+        let members = state.nodes().filter(|(id, _)| leader.members().all().contains(*id));
+        let store = converged(members.map(|(_, node)| &node.store))?;
+        match state.config().reads {
+            Reads::Log | Reads::Index => require_linearizable(state, store),
+            Reads::Lease => require_linearizable_with_leases(state, store),
+        }
+    }
 
     fn lost_writes(world: &World<Self>) -> Option<u64> {
         Some(world.monitor().writes.lost())
@@ -155,10 +165,8 @@ fn dispensable(world: &World<RaftProduction>) -> Vec<ProcessId> {
     if is_requested || is_in_flight || members.is_joint() || node.uncommitted_change().is_some() {
         return Vec::new();
     }
-    [id].into_iter()
-        .chain(members.voters.without(id).nodes())
-        .take(usize::from(members.voters.count() - 1) / 2)
-        .collect()
+    let minority = usize::from(members.voters.count() - 1) / 2;
+    [id].into_iter().chain(members.voters.without(id).nodes()).take(minority).collect()
 }
 
 impl ReplicatedLog for RaftProduction {

@@ -3,15 +3,15 @@
 use super::message::Message;
 use super::node::{Node, Role};
 use super::properties::MonitorEvent;
-use super::{Mutant, RaftProduction, Timer};
+use super::{Cx, Mutant, Timer};
 use crate::raft::why::role;
-use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, trace};
+use consistory_kernel::{Fact, MarkKind, ProcessId, trace};
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
 
 impl Node {
     /// Starts a transfer. The leader stops appending entries, so that the target can catch up.
-    pub(super) fn begin_transfer(&mut self, cx: &mut Cx<'_, RaftProduction>, to: ProcessId) {
+    pub(super) fn begin_transfer(&mut self, cx: &mut Cx<'_>, to: ProcessId) {
         let (others, facts) = (self.members().voters.without(cx.me()), [("to", Fact::Process(to))]);
         let Role::Leader(state) = &mut self.role else {
             if self.leader.is_none() {
@@ -37,7 +37,7 @@ impl Node {
     }
 
     /// Sends `TimeoutNow` to `to` if it is the transfer target and has the whole log.
-    pub(super) fn maybe_send_timeout_now(&mut self, cx: &mut Cx<'_, RaftProduction>, to: ProcessId) {
+    pub(super) fn maybe_send_timeout_now(&mut self, cx: &mut Cx<'_>, to: ProcessId) {
         let Role::Leader(state) = &mut self.role else { return };
         if state.transferee != Some(to) {
             return;
@@ -55,7 +55,7 @@ impl Node {
         }
     }
 
-    pub(super) fn abandon_transfer(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    pub(super) fn abandon_transfer(&mut self, cx: &mut Cx<'_>) {
         if let Role::Leader(state) = &mut self.role
             && let Some(to) = state.transferee.take()
         {

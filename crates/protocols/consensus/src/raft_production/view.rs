@@ -6,11 +6,12 @@ use super::node::{Node, Role};
 use super::storage::{Content, Durable};
 use super::{RaftProduction, Timer, diagram};
 use crate::raft::data;
-use crate::raft::view::{TERM, outcome_fields, position};
+use crate::raft::view::{TERM, outcome_fields, position_field};
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_protocol_api::blocks::cards::{
     arc, field, first_entries, or_dash, plain_card, sign, store_fields, timer_fields, tone_of, word_field,
 };
+use consistory_protocol_api::blocks::command_log::entry_cell;
 use consistory_protocol_api::blocks::log_diagram::LEASE_INTERVAL;
 use consistory_protocol_api::blocks::log_view::LogView;
 use consistory_protocol_api::blocks::raft::log::{Command, Position};
@@ -102,13 +103,12 @@ impl Render for RaftProduction {
             }
             Message::AppendEntries(_, append) => {
                 let listed = first_entries(append.entries.iter().map(|entry| match entry.command {
-                    Content::Command(Command::NoOp) => format!("({}) –", entry.term),
-                    Content::Command(Command::Client { op, .. }) => format!("({}) {op}", entry.term),
+                    Content::Command(command) => command.in_epoch(entry.term),
                     Content::Members(members) => format!("({}) {members}", entry.term),
                 }));
                 vec![
                     term,
-                    field("raft.field.previous", position(append.previous.index, append.previous.term)),
+                    position_field("raft.field.previous", append.previous),
                     field("raft.field.entries", format!("{}: {listed}", append.previous.index + 1)),
                     field("raft.field.leader_commit", append.commit),
                     field("raft-production.field.round", append.context.round),
@@ -214,9 +214,8 @@ fn operator_actions(world: &World<RaftProduction>, leader: ProcessId, members: M
     ];
     let possible = possible.into_iter().filter(|(_, _, named)| !named.is_empty());
     let offers = possible.map(|(key, keyword, named)| (key, format!("{keyword} {}", format_nodes(named))));
-    Widget::Offers(
-        offers.chain(members.is_joint().then(|| ("raft-production.says.finish", "finish".to_owned()))).collect(),
-    )
+    let finish = members.is_joint().then(|| ("raft-production.says.finish", "finish".to_owned()));
+    Widget::Offers(offers.chain(finish).collect())
 }
 
 /// Returns a candidate's vote count among the new voters or, once it has their majority, among the old ones.
@@ -239,27 +238,20 @@ fn timer_key(timer: Timer) -> &'static str {
 }
 
 fn last_field(last: Position) -> Field {
-    field("raft.field.last", position(last.index, last.term))
+    position_field("raft.field.last", last)
 }
 
 /// Returns the cells of a log with the given commit index. Configurations are labelled `C`, joint ones `J`.
 fn log_cells(disk: &Durable, commit: u32) -> LogView<impl Fn(u32) -> Cell> {
     let cell = move |index: u32| {
-        let term = disk.log.term(index).unwrap_or(0);
-        let (label, title) = match disk.log.entry(index).map(|entry| entry.command) {
+        let cell = |title| entry_cell(index, disk.log.term(index).unwrap_or(0), title, commit, commit);
+        match disk.log.entry(index).map(|entry| entry.command) {
             Some(Content::Members(members)) => {
-                (if members.is_joint() { "J" } else { "C" }.to_owned(), configuration(members))
+                let label = if members.is_joint() { "J" } else { "C" };
+                Cell { label: label.to_owned(), ..cell(configuration(members)) }
             }
-            Some(Content::Command(Command::Client { op, .. })) => (term.to_string(), op.label()),
-            Some(Content::Command(Command::NoOp)) | None => (term.to_string(), Text::key("raft.no_op")),
-        };
-        Cell {
-            index,
-            label,
-            tone: Tone::nth(u64::from(term)),
-            committed: index <= commit,
-            applied: index <= commit,
-            title,
+            Some(Content::Command(Command::Client { op, .. })) => cell(op.label()),
+            Some(Content::Command(Command::NoOp)) | None => cell(Text::key("raft.no_op")),
         }
     };
     LogView { last: disk.log.last_index(), cell }

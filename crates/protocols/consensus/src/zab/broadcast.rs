@@ -1,7 +1,7 @@
 //! The leader's steps in the broadcast (§IV, phase 3), and what it adds for `ZooKeeper`: `sync` and the expiry of sessions.
 
 use super::history::Write;
-use super::leader::{Leader, Stage};
+use super::leader::{Leader, Learner, Stage};
 use super::message::Packet;
 use super::server::Timer;
 use super::service::{Replica, at_zxid};
@@ -52,11 +52,8 @@ impl Leader {
 
     /// Returns the servers that have acknowledged a proposal.
     pub(super) fn acknowledgements(&self, me: ProcessId, zxid: Zxid) -> NodeSet {
-        let learners = self
-            .learners
-            .iter()
-            .filter(|(_, learner)| learner.stage >= Stage::AckNewLeader && learner.last_zxid >= zxid);
-        learners.map(|(id, _)| *id).chain([me]).collect()
+        let has_stored = |learner: &Learner| learner.stage >= Stage::AckNewLeader && learner.last_zxid >= zxid;
+        self.learners.iter().filter(|(_, learner)| has_stored(learner)).map(|(id, _)| *id).chain([me]).collect()
     }
 
     pub(super) fn commit(&mut self, cx: &mut Cx<'_>, replica: &mut Replica) {

@@ -143,12 +143,7 @@ fn phases(world: &World<Zab>, phase: Option<Phase>) -> Vec<Remark> {
     const DISCOVERY: usize = 1;
     const SYNCHRONISATION: usize = 2;
     const BROADCAST: usize = 3;
-    let is_joining = |id| {
-        world
-            .node(id)
-            .and_then(Node::server)
-            .is_some_and(|server| matches!(server.role, Role::Following(_)) && !server.is_serving())
-    };
+    let is_joining = |server: &Server| matches!(server.role, Role::Following(_)) && !server.is_serving();
     let is_discovery = |Message { packet, .. }: &Message| {
         matches!(packet, Packet::FollowerInfo { .. } | Packet::LeaderInfo { .. } | Packet::AckEpoch { .. })
     };
@@ -157,7 +152,7 @@ fn phases(world: &World<Zab>, phase: Option<Phase>) -> Vec<Remark> {
         Some(Phase::Connecting | Phase::Discovery) => DISCOVERY,
         Some(Phase::Synchronisation) => SYNCHRONISATION,
         Some(Phase::Broadcast) if log_diagram::in_flight(world).any(|(_, message)| is_discovery(message)) => DISCOVERY,
-        Some(Phase::Broadcast) if nodes(world).any(is_joining) => SYNCHRONISATION,
+        Some(Phase::Broadcast) if servers(world).any(|(_, server)| is_joining(server)) => SYNCHRONISATION,
         Some(Phase::Broadcast) => BROADCAST,
     };
     let keys = ["zab.phase.election", "zab.phase.discovery", "zab.phase.synchronisation", "zab.phase.broadcast"];
@@ -268,12 +263,8 @@ fn situation(world: &World<Zab>) -> Situation {
     if let Some((id, server, leader)) = leaders(world).max_by_key(|(.., leader)| (leader.epoch, leader.phase)) {
         return leading(id, server, leader);
     }
-    let is_electing = |server: &Server| !server.is_serving();
-    let votes = || {
-        servers(world)
-            .filter(|(_, server)| is_electing(server))
-            .map(|(id, server)| (id, (server.election.round, server.election.vote)))
-    };
+    let electing = || servers(world).filter(|(_, server)| !server.is_serving());
+    let votes = || electing().map(|(id, server)| (id, (server.election.round, server.election.vote)));
     let best = votes().map(|(_, vote)| vote).max();
     let sentence =
         best.map_or(Text::key("zab.state.leaderless"), |(_, vote)| node_text("zab.state.election", vote.leader));

@@ -5,7 +5,6 @@ use consistory_kernel::{Chunks, Never, Storage};
 use consistory_protocol_api::blocks::numbers::{partition_point, saturating_u32};
 use std::rc::Rc;
 
-/// A node's disk.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Disk {
     /// Counts a server's starts and a worker's sessions, so that no connection or session id is used twice.

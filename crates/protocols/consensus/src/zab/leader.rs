@@ -131,12 +131,11 @@ impl Leader {
             Packet::AckNewLeader | Packet::Ack(_) => {
                 trace!(cx, "ack", from);
                 trace!(cx, "record-ack");
-                match *packet {
-                    Packet::Ack(zxid) => learner.last_zxid = learner.last_zxid.max(zxid),
-                    _ => learner.stage = Stage::AckNewLeader,
-                }
                 if let Packet::Ack(zxid) = *packet {
+                    learner.last_zxid = learner.last_zxid.max(zxid);
                     each(cx, || why::acknowledged(cx, self, replica, zxid));
+                } else {
+                    learner.stage = Stage::AckNewLeader;
                 }
             }
             Packet::PingReply(ref sessions) => {

@@ -76,13 +76,8 @@ impl Observer<Zab> for Monitor {
                 if let Some(first) = self.tree.children.values().next().filter(|_| !self.tree.has_expired(*session)) {
                     report.check(LOCK_ORDER, first == session, &[id, first.worker]);
                 }
-                if observation
-                    .up()
-                    .filter_map(|(_, node)| node.worker())
-                    .filter(|other| other.step == Step::Holding)
-                    .count()
-                    > 1
-                {
+                let workers = observation.up().filter_map(|(_, node)| node.worker());
+                if workers.filter(|other| other.step == Step::Holding).count() > 1 {
                     report.reach(TWO_HOLDERS);
                 }
             }
@@ -92,13 +87,8 @@ impl Observer<Zab> for Monitor {
 }
 
 impl Monitor {
-    fn check_effect(
-        &mut self,
-        id: ProcessId,
-        Replica { tree, disk, .. }: &Replica,
-        effect: Effect,
-        report: &mut MonitorReport,
-    ) {
+    fn check_effect(&mut self, id: ProcessId, replica: &Replica, effect: Effect, report: &mut MonitorReport) {
+        let Replica { tree, disk, .. } = replica;
         let mut check = |property, holds: bool, position, actual, expected| {
             report.check(property, holds, &[id]);
             if !holds {
@@ -120,11 +110,8 @@ impl Monitor {
                     // After a loss of disks, the server's history may not be the one that the monitor has seen.
                     let is_suspect =
                         is_executed && previous == self.tree.zxid && self.tree.reflects(transaction.change);
-                    let original = if is_suspect {
-                        self.delivered.iter().find(|earlier| earlier.change == transaction.change)
-                    } else {
-                        None
-                    };
+                    let is_original = |earlier: &&Transaction| earlier.change == transaction.change;
+                    let original = if is_suspect { self.delivered.iter().find(is_original) } else { None };
                     check(NO_DUPLICATES, original.is_none(), position, zxid, original.map_or(zxid, |first| first.zxid));
                     self.delivered.push(transaction);
                     self.tree.apply(transaction);

@@ -119,10 +119,10 @@ impl Spec for Zab {
 
     fn eventually(world: &World<Self>, _: usize) -> bool {
         let Some((_, leader, _)) = established(world) else { return false };
-        servers(world)
-            .all(|(_, server)| server.is_serving() && server.replica.tree.zxid == leader.replica.disk.last_zxid())
-            && workers(world).any(|worker| worker.wants_lock)
-                == workers(world).any(|worker| worker.step == Step::Holding)
+        let last = leader.replica.disk.last_zxid();
+        let has_caught_up = servers(world).all(|(_, server)| server.is_serving() && server.replica.tree.zxid == last);
+        let is_held = workers(world).any(|worker| worker.step == Step::Holding);
+        has_caught_up && is_held == workers(world).any(|worker| worker.wants_lock)
     }
 
     fn lost_writes(world: &World<Self>) -> Option<u64> {

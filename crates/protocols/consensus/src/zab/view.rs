@@ -4,7 +4,7 @@ use super::history::Disk;
 use super::message::{Message, Method, Packet, RequestOutcome};
 use super::server::{Node, Role, Server, Timer};
 use super::spec::{leaders, servers, workers};
-use super::tree::{Change, Transaction};
+use super::tree::{Change, Transaction, Zxid};
 use super::worker::Step;
 use super::{Zab, diagram};
 use crate::raft::data::{Applied, values};
@@ -37,13 +37,11 @@ impl Render for Zab {
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         match node {
             Node::Server(server) => server_card(world, id, server),
-            Node::Worker(worker)
-                if worker.step == Step::Holding && world.monitor().tree.has_expired(worker.session) =>
-            {
-                Card { tone: Tone::Bad, ..plain_card(world, id, "zab.role.stale_holder", Emphasis::Strong) }
-            }
             Node::Worker(worker) if worker.step == Step::Holding => {
-                Card { tone: Tone::Good, ..plain_card(world, id, "zab.role.holder", Emphasis::Strong) }
+                let is_stale = world.monitor().tree.has_expired(worker.session);
+                let (role, tone) =
+                    if is_stale { ("zab.role.stale_holder", Tone::Bad) } else { ("zab.role.holder", Tone::Good) };
+                Card { tone, ..plain_card(world, id, role, Emphasis::Strong) }
             }
             Node::Worker(worker) if worker.wants_lock => plain_card(world, id, "zab.role.waiting", Emphasis::Tentative),
             Node::Worker(_) => plain_card(world, id, "zab.role.worker", Emphasis::Plain),
@@ -65,17 +63,14 @@ impl Render for Zab {
     }
 
     fn glyph(message: &Message) -> Glyph {
+        let tone_of = |zxid: Zxid| Tone::nth(zxid.epoch.into());
         let tone = match message.packet {
-            Packet::Proposal(Transaction { zxid, .. }) | Packet::Ack(zxid) | Packet::Commit(zxid) => {
-                Tone::nth(zxid.epoch.into())
-            }
+            Packet::Proposal(transaction) => tone_of(transaction.zxid),
+            Packet::Ack(zxid) | Packet::Commit(zxid) | Packet::UpToDate(zxid) => tone_of(zxid),
             Packet::LeaderInfo { epoch } | Packet::NewLeader { epoch } => Tone::nth(epoch.into()),
             Packet::Trunc(_) => Tone::Bad,
-            Packet::UpToDate(zxid) => Tone::nth(zxid.epoch.into()),
-            Packet::AckEpoch { history, .. } => Tone::nth(history.last_zxid.epoch.into()),
-            Packet::Diff(ref transactions) => {
-                transactions.last().map_or(Tone::Neutral, |last| Tone::nth(last.zxid.epoch.into()))
-            }
+            Packet::AckEpoch { history, .. } => tone_of(history.last_zxid),
+            Packet::Diff(ref transactions) => transactions.last().map_or(Tone::Neutral, |last| tone_of(last.zxid)),
             Packet::Request(_) | Packet::Call(_) | Packet::Result(..) | Packet::WatchEvent(..) => Tone::Client,
             _ => Tone::Neutral,
         };
@@ -89,18 +84,14 @@ impl Render for Zab {
     }
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
-        if let Packet::Notification(notification) = message.packet {
-            return Some(node_text("zab.diagram.vote", notification.vote.leader));
-        } else if let Packet::Trunc(zxid) = message.packet {
-            return Some(text!("zab.diagram.trunc", zxid = zxid.to_string()));
-        } else if let Packet::AckEpoch { history, .. } = &message.packet {
-            return Some(text!("zab.diagram.ack_epoch", zxid = history.last_zxid.to_string()));
-        } else if let Packet::Request(change) = message.packet {
-            return Some(text!("zab.diagram.forward", change = in_words(change_text(change))));
-        }
-        let contents = contents(&message.packet)?;
-        let is_api = matches!(message.packet, Packet::Call(_) | Packet::Result(..));
-        Some(Text::plain(if is_api { contents } else { format!("{} {contents}", message.look().name) }))
+        Some(match &message.packet {
+            Packet::Notification(notification) => node_text("zab.diagram.vote", notification.vote.leader),
+            Packet::Trunc(zxid) => text!("zab.diagram.trunc", zxid),
+            Packet::AckEpoch { history, .. } => text!("zab.diagram.ack_epoch", zxid = history.last_zxid),
+            Packet::Request(change) => text!("zab.diagram.forward", change = in_words(change_text(*change))),
+            packet @ (Packet::Call(_) | Packet::Result(..)) => Text::plain(contents(packet)?),
+            packet => Text::plain(format!("{} {}", message.look().name, contents(packet)?)),
+        })
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -141,14 +132,13 @@ impl Render for Zab {
 
     fn matrix(world: &World<Self>) -> Option<Matrix> {
         let lengths = nodes(world).filter_map(|id| world.disk(id)).map(Disk::count);
-        let mut matrix =
-            log_view::matrix(world, lengths, ["zab.field.accepted_epoch", "zab.field.current_epoch"], |id| {
-                let disk = world.disk(id);
-                let server = world.node(id).and_then(Node::server);
-                let log = disk
-                    .map(|disk| cells(disk, server.map_or(disk.snapshot.count, |server| server.replica.tree.count)));
-                (log, [disk.map(|disk| disk.accepted_epoch), disk.map(|disk| disk.current_epoch)].map(or_dash))
-            });
+        let row = |id| {
+            let disk = world.disk(id);
+            let delivered = world.node(id).and_then(Node::server).map(|server| server.replica.tree.count);
+            let log = disk.map(|disk| cells(disk, delivered.unwrap_or(disk.snapshot.count)));
+            (log, [disk.map(|disk| disk.accepted_epoch), disk.map(|disk| disk.current_epoch)].map(or_dash))
+        };
+        let mut matrix = log_view::matrix(world, lengths, ["zab.field.accepted_epoch", "zab.field.current_epoch"], row);
         matrix.rows.truncate(world.config().server_count(world.node_count()).into());
         Some(matrix)
     }

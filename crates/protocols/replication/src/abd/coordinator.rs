@@ -1,11 +1,10 @@
 //! The coordinator role: the replica that receives a client request queries a majority, then updates a majority.
 
 use super::message::{Cause, Message, Round, Tag, Version};
-use super::mutants::Mutant;
-use super::node::{ClientRequest, Completed, Node, NumberedWrite, Operation, Phase, Write, fact, version_facts};
-use super::notes;
-use super::{Abd, Timer, WRITER, Writers, why};
-use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId, Request, Response, Storage, trace};
+use super::node::{ClientRequest, Completed, Node, NumberedWrite, Operation, Phase, Write, version_facts};
+use super::{Abd, Mutant, Timer, WRITER, Writers, why};
+use super::{Cx, notes};
+use consistory_kernel::{Fact, MarkKind, NodeSet, ProcessId, Request, Response, trace};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::register::{Op, Reply};
 use consistory_protocol_api::decisions::{Decision, because};
@@ -28,7 +27,7 @@ impl Operation {
 
 impl Node {
     /// Starts coordinating a client request, or repeats the reply to a duplicate.
-    pub(super) fn on_request(&mut self, cx: &mut Cx<'_, Abd>, request: &Request<Abd>) {
+    pub(super) fn on_request(&mut self, cx: &mut Cx<'_>, request: &Request<Abd>) {
         let Request { client, serial, op } = *request;
         let is_single_writer = cx.config().writers == Writers::One;
         if op.is_write() && is_single_writer && cx.me() != WRITER {
@@ -70,7 +69,7 @@ impl Node {
 
     /// Handles a write that was tagged before a restart. The client's latest write resumes with the same tag, so it
     /// takes effect at most once; an older write is dropped. Returns whether either case applied.
-    fn resume(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest) -> bool {
+    fn resume(&mut self, cx: &mut Cx<'_>, request: ClientRequest) -> bool {
         let Some((last, number)) = self.durable.numbered.get(&request.client).copied() else { return false };
         let Op::Write(key, value) = request.op else { return false };
         if request.serial > last.serial {
@@ -86,7 +85,7 @@ impl Node {
     }
 
     /// Starts the query phase of a read or a multi-writer write. The coordinator's own copy counts as a response.
-    fn begin_query(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest) {
+    fn begin_query(&mut self, cx: &mut Cx<'_>, request: ClientRequest) {
         let client = ("client", Fact::Process(request.client));
         let key = ("key", request.op.key().fact());
         match request.op {
@@ -101,7 +100,7 @@ impl Node {
 
     /// Starts the update phase. The coordinator stores the version on its own disk before it sends it to other
     /// replicas.
-    fn begin_update(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest, version: Version) {
+    fn begin_update(&mut self, cx: &mut Cx<'_>, request: ClientRequest, version: Version) {
         trace!(cx, "update", version.tag.number, version.tag.writer, version.value);
         let is_new = self.store(cx, request.op.key(), version);
         self.repaired |= is_new && !request.op.is_write();
@@ -109,11 +108,11 @@ impl Node {
         self.begin_phase(cx, request, Phase::Update { version });
     }
 
-    fn begin_phase(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest, phase: Phase) {
+    fn begin_phase(&mut self, cx: &mut Cx<'_>, request: ClientRequest, phase: Phase) {
         self.phases += 1;
         let round = Round { life: self.durable.life, number: self.phases };
-        self.running
-            .insert(request.client, Operation { asked: request, round, phase, answered: NodeSet::single(cx.me()) });
+        let answered = NodeSet::single(cx.me());
+        self.running.insert(request.client, Operation { asked: request, round, phase, answered });
         self.send_requests(cx, request.client);
         if Self::quorum(cx) == 1 {
             self.end_phase(cx, request.client);
@@ -121,30 +120,27 @@ impl Node {
     }
 
     /// Sends the current phase's request to every replica that has not responded, and arms the retry timer.
-    fn send_requests(&self, cx: &mut Cx<'_, Abd>, client: ProcessId) {
+    fn send_requests(&self, cx: &mut Cx<'_>, client: ProcessId) {
         let Some(operation) = self.running.get(&client) else { return };
         let request = operation.request();
-        for peer in cx.peers() {
-            if !operation.answered.contains(peer) {
-                cx.send(peer, request);
-            }
+        for peer in cx.peers().filter(|peer| !operation.answered.contains(*peer)) {
+            cx.send(peer, request);
         }
-        let retry = cx.config().retry;
-        cx.set_timer(Timer::Retry(client), retry..=retry);
+        cx.set_timer_after(Timer::Retry(client), cx.config().retry);
     }
 
     /// Retransmits the current phase's request, because a request or response may be lost. Retries are unlimited.
-    pub(super) fn on_retry(&self, cx: &mut Cx<'_, Abd>, client: ProcessId) {
+    pub(super) fn on_retry(&self, cx: &mut Cx<'_>, client: ProcessId) {
         let Some(operation) = self.running.get(&client) else { return };
         let missing = u32::from(cx.node_count().saturating_sub(operation.answered.count()));
         trace!(cx, "retry", missing);
         because(cx, || why::retries(cx, operation));
-        cx.note(notes::RETRIED, &[("client", Fact::Process(client)), ("missing", fact(missing))]);
+        cx.note(notes::RETRIED, &[("client", Fact::Process(client)), ("missing", Fact::count(missing))]);
         self.send_requests(cx, client);
     }
 
     /// Counts a response to the current query, and keeps the version with the greatest tag.
-    pub(super) fn on_query_reply(&mut self, cx: &mut Cx<'_, Abd>, from: ProcessId, round: Round, version: Version) {
+    pub(super) fn on_query_reply(&mut self, cx: &mut Cx<'_>, from: ProcessId, round: Round, version: Version) {
         trace!(cx, "query-reply", from);
         let takes_any = cx.has_mutant(Mutant::CountOldValues);
         let Some(operation) = self.running.values_mut().find(|operation| operation.round == round || takes_any) else {
@@ -167,7 +163,7 @@ impl Node {
     }
 
     /// Counts an acknowledgement of the current update.
-    pub(super) fn on_update_reply(&mut self, cx: &mut Cx<'_, Abd>, from: ProcessId, round: Round) {
+    pub(super) fn on_update_reply(&mut self, cx: &mut Cx<'_>, from: ProcessId, round: Round) {
         trace!(cx, "update-reply", from);
         let takes_any = cx.has_mutant(Mutant::CountOldResponses);
         let Some(operation) = self.running.values_mut().find(|operation| operation.round == round || takes_any) else {
@@ -184,7 +180,7 @@ impl Node {
     }
 
     /// Finishes the current phase after a majority has responded.
-    fn end_phase(&mut self, cx: &mut Cx<'_, Abd>, client: ProcessId) {
+    fn end_phase(&mut self, cx: &mut Cx<'_>, client: ProcessId) {
         let Some(Operation { asked: request, phase, .. }) = self.running.get(&client).copied() else { return };
         match (phase, request.op) {
             (Phase::Query { greatest, agreed }, Op::Read(key)) => self.write_back(cx, request, key, greatest, agreed),
@@ -207,7 +203,7 @@ impl Node {
 
     /// Writes back the version with the greatest tag before the read returns it. The read may have seen a write that
     /// reached only a minority, and no later read may miss that write.
-    fn write_back(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest, key: Key, greatest: Version, agreed: bool) {
+    fn write_back(&mut self, cx: &mut Cx<'_>, request: ClientRequest, key: Key, greatest: Version, agreed: bool) {
         let facts = version_facts(("client", Fact::Process(request.client)), key, greatest);
         trace!(cx, "read-queried", greatest.tag.number, greatest.tag.writer);
         if cx.has_mutant(Mutant::SkipWriteBack) {
@@ -229,7 +225,7 @@ impl Node {
 
     /// Returns a tag for a new value. Its number exceeds `queried`, the greatest that a majority reported, and every
     /// number that this writer has used, so no tag stands for two values. The number is persisted before it is sent.
-    fn new_tag(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest, value: i64, queried: Option<u32>) -> Tag {
+    fn new_tag(&mut self, cx: &mut Cx<'_>, request: ClientRequest, value: i64, queried: Option<u32>) -> Tag {
         let used = self.durable.number;
         let highest = match queried {
             Some(queried) if cx.has_mutant(Mutant::ForgetNumber) => queried,
@@ -240,23 +236,21 @@ impl Node {
         trace!(cx, "new-tag", queried.unwrap_or(used), used);
         trace!(cx, "take-number", number);
         because(cx, || why::tags(cx, request, number, queried.and(self.running.get(&request.client)), used));
-        let write = Write::Number(NumberedWrite { number, asked: request });
-        self.durable.write(&write);
-        cx.persist(write);
+        cx.apply_and_persist(&mut self.durable, Write::Number(NumberedWrite { number, asked: request }));
         let client = ("client", Fact::Process(request.client));
         let key = ("key", request.op.key().fact());
         let value = ("value", Fact::Number(value));
-        let chosen = ("number", fact(number));
-        let used = ("used", fact(used));
-        match queried {
-            Some(queried) => cx.note(notes::WRITE_TAGGED, &[client, key, value, chosen, ("told", fact(queried)), used]),
+        let chosen = ("number", Fact::count(number));
+        let used = ("used", Fact::count(used));
+        match queried.map(Fact::count) {
+            Some(told) => cx.note(notes::WRITE_TAGGED, &[client, key, value, chosen, ("told", told), used]),
             None => cx.note(notes::WRITE_COUNTED, &[client, key, value, chosen, used]),
         }
         Tag { number, writer: cx.me() }
     }
 
     /// Replies to the client, and caches the reply for duplicate requests.
-    fn complete(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest, version: Version) {
+    fn complete(&mut self, cx: &mut Cx<'_>, request: ClientRequest, version: Version) {
         let ClientRequest { client, serial, op } = request;
         let reply = if op.is_write() { Reply::Written } else { Reply::Read(version.value) };
         because(cx, || why::responds(cx, &self.running[&client]));

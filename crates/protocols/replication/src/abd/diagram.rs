@@ -4,12 +4,12 @@
 //! An operation has a query phase and an update phase. The diagram reconstructs them from notes, which are the entries
 //! that the nodes record in the run's journal.
 
-use super::message::{Message, MessageKind, Round, Tag, Version};
-use super::mutants::Mutant;
-use super::notes;
+use super::message::{Message, MessageKind, Tag, Version};
+use super::node::Node;
 use super::view::{tag, tag_text, tone, value_text, version_text};
 use super::{Abd, properties};
-use consistory_kernel::{NodeSet, Payload, ProcessId, Violation, World};
+use super::{Mutant, notes};
+use consistory_kernel::{NodeSet, ProcessId, Violation, World};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::conflict::{Contradiction, stated};
 use consistory_protocol_api::blocks::kv::Key;
@@ -60,9 +60,9 @@ impl<'a> Shown<'a> {
     /// shown alone. Any other operation is shown as its query phase, with the update that the query should see.
     fn for_operation(cx: &DiagramContext<'a, Abd>, latest: PastNote<'a>, key: Key) -> Self {
         if WRITES.contains(&latest.key) {
-            return Self { query: None, update: Some(phase_of(cx, latest, key)) };
+            return Self { query: None, update: Some(phase_of(cx, latest)) };
         }
-        let Some(query) = query_of(cx, latest, key) else { return Self::default() };
+        let Some(query) = query_of(cx, latest) else { return Self::default() };
         // The query should see the greatest tag among the updates that began before the query ended. If the query
         // is still running, all updates count. `cx.notes()` lists the newest note first.
         let earlier = cx.notes().filter(|note| query.end.is_none_or(|end| note.step.id < end.step.id));
@@ -73,13 +73,13 @@ impl<'a> Shown<'a> {
         // Several updates may have that tag. Prefer an update that ended before the query began. If that leaves a tie,
         // a client's write wins over a read's write-back.
         let mut update = candidates
-            .map(|note| phase_of(cx, note, key))
+            .map(|note| phase_of(cx, note))
             .max_by_key(|update| (update.precedes(&query), WRITES.contains(&update.start.key)));
         // Suppose that the chosen update was still unfinished when the query began. If the operation then writes the
         // same tag back, the diagram shows that write-back instead.
         let is_unfinished = update.as_ref().is_some_and(|update| !update.precedes(&query));
         if is_unfinished && is_update(&latest) && Some(version_in(&latest).tag) == greatest {
-            update = Some(phase_of(cx, latest, key));
+            update = Some(phase_of(cx, latest));
         }
         Self { query: Some(query), update }
     }
@@ -95,24 +95,19 @@ fn is_update(note: &PastNote<'_>) -> bool {
 }
 
 /// Returns the phase that a note starts. The coordinator is a member of its own quorum.
-fn phase_of<'a>(cx: &DiagramContext<'a, Abd>, start: PastNote<'a>, key: Key) -> Phase<'a> {
-    // A response is built only to get its `kind()`, so `round` and the other fields are placeholders.
-    let round = Round { life: 0, number: 0 };
-    let (response, ends) = if is_update(&start) {
-        (Message::UpdateReply { round }, UPDATE_ENDS)
-    } else {
-        (Message::QueryReply { round, key, version: Version::INITIAL }, QUERY_ENDS)
-    };
-    let mut phase = Phase::follow(cx, start, Trace { response: response.kind(), retry: Some(notes::RETRIED), ends });
+fn phase_of<'a>(cx: &DiagramContext<'a, Abd>, start: PastNote<'a>) -> Phase<'a> {
+    let (response, ends) =
+        if is_update(&start) { (MessageKind::UpdateReply, UPDATE_ENDS) } else { (MessageKind::QueryReply, QUERY_ENDS) };
+    let mut phase = Phase::follow(cx, start, Trace { response: response as u8, retry: Some(notes::RETRIED), ends });
     phase.members.insert(start.actor());
     phase
 }
 
 /// Returns the query phase of the operation that recorded `latest`.
-fn query_of<'a>(cx: &DiagramContext<'a, Abd>, latest: PastNote<'a>, key: Key) -> Option<Phase<'a>> {
+fn query_of<'a>(cx: &DiagramContext<'a, Abd>, latest: PastNote<'a>) -> Option<Phase<'a>> {
     let operation = |note: &PastNote<'_>| (note.actor(), note.process("client"));
     let start = cx.notes().find(|note| QUERIES.contains(&note.key) && operation(note) == operation(&latest))?;
-    Some(phase_of(cx, start, key))
+    Some(phase_of(cx, start))
 }
 
 /// Returns the version that a note is about. If the note names no writer, the node that recorded it is the writer.
@@ -124,8 +119,7 @@ fn version_in(note: &PastNote<'_>) -> Version {
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Abd>) -> Diagram {
     let world = cx.world;
-    let majority = usize::from(world.node_count() / 2 + 1);
-    let needed = if has_mutant(world, Mutant::SmallQuorum) { (majority - 1).max(1) } else { majority };
+    let needed = usize::from(Node::quorum_of(world.node_count(), has_mutant(world, Mutant::SmallQuorum)));
     let busy_nodes = alive(world).filter(|(_, node)| !node.running.is_empty()).map(|(id, _)| id).collect();
     let is_start = |note: &PastNote<'_>| QUERIES.contains(&note.key) || is_update(note);
     // The notes that start the current operations on one key. The diagram is mainly about the first of them.
@@ -188,7 +182,7 @@ fn replica(world: &World<Abd>, id: ProcessId, key: Option<Key>) -> Replica {
 fn operation(cx: &DiagramContext<'_, Abd>, start: PastNote<'_>, needed: usize) -> Option<Operation> {
     let node = start.actor();
     let key = key_of(&start)?;
-    let phase = phase_of(cx, start, key);
+    let phase = phase_of(cx, start);
     // The note that names the operation's version. A query has none until it ends.
     let version_note = if is_update(&start) { Some(start) } else { phase.end };
     let chip = if let Some(version) = version_note.as_ref().map(version_in) {
@@ -275,40 +269,25 @@ pub(super) fn violation(world: &World<Abd>, violation: &Violation) -> Option<Ale
             } else {
                 ("abd.diagram.old_read", "abd.conflict.read")
             };
-            let sentence = text!(
-                text_key,
-                client = request.client,
-                key = request.op.key().to_string(),
-                value = value_text(done.version),
-                tag = tag(done.version.tag),
-                floor = tag(floor)
-            );
-            let has_floor_tag =
-                |id: &ProcessId| world.disk(*id).is_some_and(|disk| disk.version(request.op.key()).tag == floor);
-            Alert::new(sentence).contrasting(nodes(world).filter(has_floor_tag).map(Replica::value_key)).between(
-                "abd.conflict.old",
-                stated("abd.conflict.completed", "floor"),
-                stated(heading, "tag"),
-            )
+            let (client, key, value) = (request.client, request.op.key(), value_text(done.version));
+            let sentence =
+                text!(text_key, client, key = key.to_string(), value, tag = tag(done.version.tag), floor = tag(floor));
+            let has_floor_tag = |id: &ProcessId| world.disk(*id).is_some_and(|disk| disk.version(key).tag == floor);
+            let alert = Alert::new(sentence).contrasting(nodes(world).filter(has_floor_tag).map(Replica::value_key));
+            alert.between("abd.conflict.old", stated("abd.conflict.completed", "floor"), stated(heading, "tag"))
         }
         properties::UNIQUE_TAGS => {
-            let Unhashed(reuse) = world.monitor().reuse;
-            let (reused, first_value, second_value) = reuse?;
-            let sentence = node_text("abd.diagram.reused_tag", id).with("tag", nested(tag(reused)));
-            Alert::new(sentence.with("first", Arg::Number(first_value)).with("second", Arg::Number(second_value)))
-                .between(
-                    "abd.conflict.reused_tag",
-                    stated("conflict.first", "first"),
-                    stated("conflict.later", "second").shown_by(Coordinator::key_of(id)),
-                )
+            let Unhashed(Some((reused, first, second))) = world.monitor().reuse else { return None };
+            let alert = Alert::new(text!("abd.diagram.reused_tag", node = id, tag = tag(reused), first, second));
+            let later = stated("conflict.later", "second").shown_by(Coordinator::key_of(id));
+            alert.between("abd.conflict.reused_tag", stated("conflict.first", "first"), later)
         }
         properties::MONOTONE_REPLICAS => {
-            let Unhashed(decrease) = world.monitor().decrease;
-            let (key, before, after) = decrease?;
-            let sentence = node_text("abd.diagram.went_back", id).with("key", Arg::Plain(key.to_string()));
-            Alert::new(sentence.with("before", nested(tag(before))).with("after", nested(tag(after))))
-                .marking([Replica::value_key(id)])
-                .between("conflict.went_back", stated("conflict.before", "before"), stated("conflict.after", "after"))
+            let Unhashed(Some((key, before, after))) = world.monitor().decrease else { return None };
+            let (key, before, after) = (key.to_string(), tag(before), tag(after));
+            let alert = Alert::new(text!("abd.diagram.went_back", node = id, key, before, after));
+            let alert = alert.marking([Replica::value_key(id)]);
+            alert.between("conflict.went_back", stated("conflict.before", "before"), stated("conflict.after", "after"))
         }
         _ => return None,
     })

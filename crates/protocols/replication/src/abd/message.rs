@@ -62,7 +62,6 @@ pub(crate) enum Message {
     Query {
         /// The phase that sent the request.
         round: Round,
-        /// The register.
         key: Key,
     },
     /// The response to `Query`.
@@ -70,9 +69,7 @@ pub(crate) enum Message {
     QueryReply {
         /// The round of the query.
         round: Round,
-        /// The register.
         key: Key,
-        /// The replica's version.
         version: Version,
     },
     /// Asks a replica to store a version, unless it has a newer one.
@@ -80,9 +77,7 @@ pub(crate) enum Message {
     Update {
         /// The phase that sent the request.
         round: Round,
-        /// The register.
         key: Key,
-        /// The version to store.
         version: Version,
         /// Whether this is a write or a write-back.
         cause: Cause,

@@ -8,7 +8,7 @@
 //! - [`node`] holds a replica's state and handlers, and `coordinator` the two phases of an operation.
 //! - [`properties`] checks the clients' results against the order of tags; `write_order` positions a write that was
 //!   executed twice.
-//! - [`mutants`] disables rules, `why` explains, and `view` renders.
+//! - [`Mutant`] disables rules, `why` explains, and `view` renders.
 //!
 //! This implementation adds stable storage, so that replicas may restart, and retransmission, because links may lose
 //! messages. It omits bounded tags (the second half of the paper) and reconfiguration.
@@ -16,10 +16,8 @@
 mod coordinator;
 mod diagram;
 pub(crate) mod message;
-pub(crate) mod mutants;
 pub(crate) mod node;
 mod notes;
-mod oracle;
 pub(crate) mod properties;
 mod spec;
 #[cfg(test)]
@@ -28,21 +26,21 @@ mod view;
 mod why;
 mod write_order;
 
-use consistory_kernel::{Cx, Event, MS, Parameter, ProcessId, Protocol, Time, choices};
-use consistory_protocol_api::Parameters;
+use consistory_kernel::{Event, MS, Parameter, ProcessId, Protocol, Time, choices};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::register::Op;
+use consistory_protocol_api::{Parameters, mutants};
 use message::{Message, Version};
-use mutants::Mutant;
 use node::{Durable, Node};
 use properties::Monitor;
 
 consistory_protocol_api::register!(Abd);
 
+type Cx<'a> = consistory_kernel::Cx<'a, Abd>;
+
 /// The writer in single-writer mode.
 pub(crate) const WRITER: ProcessId = ProcessId(0);
 
-/// The protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Abd;
 
@@ -82,11 +80,26 @@ pub(crate) enum Timer {
 /// Gives a replica an initial copy of a register before its first boot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Directive {
-    /// The register.
     pub key: Key,
     /// The initial version. The writer named in the tag must be given it too, or that writer may reuse the tag.
     pub version: Version,
 }
+
+mutants! { "abd.mutant." {
+    /// A read skips the write-back phase.
+    SkipWriteBack = "skip-write-back" breaks "atomicity",
+    /// A quorum is one replica too small.
+    SmallQuorum = "small-quorum" breaks "atomicity",
+    /// A writer forgets the numbers that it has used: a single writer after a restart, and one of several writers while
+    /// another of its writes is in progress.
+    ForgetNumber = "forget-number" breaks "unique-tags",
+    /// A replica stores every update, even if its own copy has a greater tag.
+    AcceptOlder = "accept-older" breaks "monotone-replicas",
+    /// A coordinator counts acknowledgements of an earlier phase.
+    CountOldResponses = "count-old-responses" breaks "atomicity",
+    /// A coordinator counts responses to an earlier Query.
+    CountOldValues = "count-old-values" breaks "atomicity",
+} }
 
 impl Protocol for Abd {
     type Config = Config;
@@ -100,11 +113,11 @@ impl Protocol for Abd {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
+    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
 
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
+    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
         node.step(cx, event);
     }
 }

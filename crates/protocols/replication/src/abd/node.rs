@@ -1,9 +1,9 @@
 //! A replica's state, and its handlers for coordinators' requests.
 
 use super::message::{Cause, Message, Round, Version};
-use super::mutants::Mutant;
-use super::{Abd, Directive, Timer, why};
-use consistory_kernel::{Cx, Event, Fact, Map, NodeSet, ProcessId, Storage, trace};
+use super::{Abd, Cx, Directive, Mutant, Timer, why};
+use consistory_kernel::{Event, Fact, Map, NodeSet, ProcessId, Storage, trace};
+use consistory_protocol_api::blocks::applied_log::ReceivedRequest;
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::register::{Op, Reply};
 use consistory_protocol_api::decisions::because;
@@ -30,19 +30,13 @@ pub(crate) enum Write {
     /// Records that the writer has used a tag number.
     Number(NumberedWrite),
     /// Replaces the replica's copy of a register.
-    Store {
-        /// The register.
-        key: Key,
-        version: Version,
-    },
+    Store { key: Key, version: Version },
 }
 
 /// A client's write and the tag number assigned to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct NumberedWrite {
-    /// The tag number.
     pub number: u32,
-    /// The write request.
     pub asked: ClientRequest,
 }
 
@@ -101,24 +95,14 @@ pub(crate) struct Node {
     pub(super) phases: u32,
 }
 
-/// A client's request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct ClientRequest {
-    pub client: ProcessId,
-    /// The client's sequence number for the operation.
-    pub serial: u32,
-    /// The operation.
-    pub op: Op,
-}
+pub(crate) type ClientRequest = ReceivedRequest<Op>;
 
 /// An operation in progress at its coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Operation {
-    /// The client's request.
     pub asked: ClientRequest,
     /// The id of the current phase, which responses repeat.
     pub round: Round,
-    /// The current phase.
     pub phase: Phase,
     /// The replicas that have responded in this phase, including the coordinator.
     pub answered: NodeSet,
@@ -144,7 +128,6 @@ pub(crate) enum Phase {
 /// An operation that its coordinator has just completed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Completed {
-    /// The client's request.
     pub asked: ClientRequest,
     /// The version read or written.
     pub version: Version,
@@ -152,21 +135,18 @@ pub(crate) struct Completed {
 
 impl Node {
     /// Boots from stable storage. Operations in progress before the crash are lost, and their clients get no reply.
-    pub(super) fn start(cx: &mut Cx<'_, Abd>, durable: &Durable) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, durable: &Durable) -> Self {
         let mut durable = durable.clone();
         if cx.has_mutant(Mutant::ForgetNumber) {
             durable.number = 0;
         }
         trace!(cx, "start");
         trace!(cx, "load-used", durable.number);
-        let boot = Write::Boot;
-        durable.write(&boot);
-        cx.persist(boot);
+        cx.apply_and_persist(&mut durable, Write::Boot);
         Self { durable, running: Map::new(), answered: Map::new(), completed: None, repaired: false, phases: 0 }
     }
 
-    /// Handles one event.
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, Abd>, event: Event<Abd>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<Abd>) {
         self.completed = None;
         self.repaired = false;
         match event {
@@ -176,7 +156,7 @@ impl Node {
         }
     }
 
-    fn on_message(&mut self, cx: &mut Cx<'_, Abd>, from: ProcessId, message: Message) {
+    fn on_message(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: Message) {
         match message {
             Message::Query { round, key } => {
                 let version = self.durable.version(key);
@@ -197,7 +177,7 @@ impl Node {
     }
 
     /// Stores a coordinator's version unless the local copy has a greater tag. Equal tags mean equal versions.
-    fn on_update(&mut self, cx: &mut Cx<'_, Abd>, from: ProcessId, key: Key, version: Version, cause: Cause) {
+    fn on_update(&mut self, cx: &mut Cx<'_>, from: ProcessId, key: Key, version: Version, cause: Cause) {
         let held = self.durable.version(key);
         let is_taken = self.store(cx, key, version);
         if version.tag != held.tag {
@@ -213,31 +193,33 @@ impl Node {
             cx.note(stored, &version_facts(("from", Fact::Process(from)), key, version));
         } else if version.tag < held.tag {
             let [from, key, _, number, writer] = version_facts(("from", Fact::Process(from)), key, version);
-            let own = ("own", fact(held.tag.number));
+            let own = ("own", Fact::count(held.tag.number));
             let own_writer = ("own_writer", Fact::Process(held.tag.writer));
             cx.note("abd.kept", &[from, key, number, writer, own, own_writer]);
         }
     }
 
     /// Persists a version if its tag is greater than that of the local copy. Returns whether it did.
-    pub(super) fn store(&mut self, cx: &mut Cx<'_, Abd>, key: Key, version: Version) -> bool {
+    pub(super) fn store(&mut self, cx: &mut Cx<'_>, key: Key, version: Version) -> bool {
         let held = self.durable.version(key).tag;
         trace!(cx, "store");
         trace!(cx, "compare-tags", version.tag.number, version.tag.writer, held.number, held.writer);
         let is_taken = version.tag > held || version.tag < held && cx.has_mutant(Mutant::AcceptOlder);
         if is_taken {
             trace!(cx, "replace", version.value);
-            let write = Write::Store { key, version };
-            self.durable.write(&write);
-            cx.persist(write);
+            cx.apply_and_persist(&mut self.durable, Write::Store { key, version });
         }
         is_taken
     }
 
     /// Returns the quorum size: a majority of the replicas.
-    pub(super) fn quorum(cx: &Cx<'_, Abd>) -> u32 {
-        let majority = u32::from(cx.node_count() / 2 + 1);
-        if cx.has_mutant(Mutant::SmallQuorum) { (majority - 1).max(1) } else { majority }
+    pub(super) fn quorum(cx: &Cx<'_>) -> u32 {
+        Self::quorum_of(cx.node_count(), cx.has_mutant(Mutant::SmallQuorum)).into()
+    }
+
+    /// Returns the quorum size among `replicas`, with or without [`Mutant::SmallQuorum`].
+    pub(super) fn quorum_of(replicas: u16, is_small: bool) -> u16 {
+        if is_small { (replicas / 2).max(1) } else { replicas / 2 + 1 }
     }
 
     /// Returns whether this replica coordinates an operation in its query phase.
@@ -251,17 +233,13 @@ impl Node {
     }
 }
 
-pub(super) fn fact(number: u32) -> Fact {
-    Fact::Number(i64::from(number))
-}
-
 /// Returns the facts of a note: `about`, followed by the key and the version.
 pub(super) fn version_facts(about: (&'static str, Fact), key: Key, version: Version) -> [(&'static str, Fact); 5] {
     [
         about,
         ("key", key.fact()),
         ("value", version.value.map_or(Fact::Word("abd.nothing"), Fact::Number)),
-        ("number", fact(version.tag.number)),
+        ("number", Fact::count(version.tag.number)),
         ("writer", Fact::Process(version.tag.writer)),
     ]
 }

@@ -12,9 +12,8 @@ use super::write_order::WriteOrder;
 use consistory_kernel::{Chunks, Map, MonitorReport, Observation, Observer, ProcessId};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::kv::Key;
-use consistory_protocol_api::blocks::register::Op;
+use consistory_protocol_api::blocks::numbers::{partition_point, saturating_u32};
 use consistory_protocol_api::properties;
-use core::cmp::Ordering;
 
 const ABD: &str = "Attiya, Bar-Noy, Dolev 1995";
 const MULTI_WRITER: &str = "Lynch, Shvartsman 1997";
@@ -93,9 +92,7 @@ struct ClientOperation {
 impl Observer<Abd> for Monitor {
     /// Checks the replica that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, Abd>, report: &mut MonitorReport) {
-        if self.seen.len() < world.nodes.len() {
-            self.seen.resize(world.nodes.len(), ReplicaSnapshot::default());
-        }
+        self.seen.resize(world.nodes.len(), ReplicaSnapshot::default());
         self.on_replies_delivered(world);
         let me = world.changed;
         let Some(node) = world.node() else {
@@ -137,14 +134,10 @@ impl Monitor {
         }
         begun.answer = Some(version.tag);
         let floor = begun.floor;
-        let position = match request.op {
-            Op::Read(_) => self.mark_observed(key, version.tag),
-            Op::Write(..) => self.write_order.position(key, version.tag),
-        };
-        let is_in_order = match request.op {
-            Op::Read(_) => position >= floor,
-            Op::Write(..) => position > floor,
-        };
+        let is_write = request.op.is_write();
+        let position =
+            if is_write { self.write_order.position(key, version.tag) } else { self.mark_observed(key, version.tag) };
+        let is_in_order = if is_write { position > floor } else { position >= floor };
         if floor > Tag::INITIAL {
             report.check(ATOMICITY, is_in_order, &[me]);
         }
@@ -221,7 +214,7 @@ impl Monitor {
                 let known = written.get(&(key, tag.writer)).and_then(|written| written.get(find(written, tag.number)?));
                 known.or_else(|| out_of_order.get(&(key, tag))).is_some_and(|written| written.is_seen)
             };
-            self.write_order.record_tag((request.client, request.serial), key, tag, is_seen);
+            self.write_order.record_tag(request, tag, is_seen);
         }
     }
 
@@ -270,15 +263,7 @@ impl Monitor {
 
 /// Finds the index of a tag number by binary search.
 fn find(written: &Chunks<Written>, number: u32) -> Option<usize> {
-    let mut from = 0;
-    let mut until = written.len();
-    while from < until {
-        let middle = usize::midpoint(from, until);
-        match written.get(middle)?.number.cmp(&number) {
-            Ordering::Equal => return Some(middle),
-            Ordering::Less => from = middle + 1,
-            Ordering::Greater => until = middle,
-        }
-    }
-    None
+    let is_lower = |index: u32| written.get(index as usize).is_some_and(|known| known.number < number);
+    let index = partition_point(saturating_u32(written.len()), is_lower) as usize;
+    (written.get(index)?.number == number).then_some(index)
 }

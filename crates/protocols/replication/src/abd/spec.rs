@@ -1,17 +1,17 @@
 //! Describes ABD to the registry: defaults, conditions and directives.
 
 use super::message::{Tag, Version};
-use super::mutants::Mutant;
 use super::node::Node;
-use super::{Abd, Config, Directive, Writers, oracle, properties};
-use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
+use super::{Abd, Config, Directive, Mutant, Writers, properties};
+use consistory_checks::Model;
+use consistory_kernel::{ClientPolicy, MS, Setup, World};
 use consistory_protocol_api::blocks::kv::Key;
+use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::capabilities::Directives;
 use consistory_protocol_api::key_settings::KeySetting;
+use consistory_protocol_api::oracle::{FinalState, OracleError, require};
 use consistory_protocol_api::settings::SettingNotes;
-use consistory_protocol_api::{
-    MutantInfo, Names, Property, Spec, default_setup, folder, forward, parse_process, process_name,
-};
+use consistory_protocol_api::{MutantInfo, Names, Property, Spec, default_setup, folder, parse_process, process_name};
 
 /// The maximum tag number of an initial copy, which leaves writers room to continue.
 const NUMBER_MAX: u32 = 1_000_000;
@@ -50,26 +50,24 @@ impl Spec for Abd {
     /// Evaluates a condition on the replicas that are up: `quiet`, `querying n1`, `updating n1`, `stores n1 x 1`,
     /// `stores all x 1`, `tag x 3`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
-        let observation = world.observation(ProcessId(0));
         let replica = |name: &str| parse_process(world.node_count(), 0, name);
         let holds = match words {
             ["quiet"] => is_quiet(world),
             ["querying", name] => world.node(replica(name)?).is_some_and(Node::is_querying),
             ["updating", name] => world.node(replica(name)?).is_some_and(Node::is_updating),
-            ["stores", "all", key, value] => {
-                let key = Key::parse(key)?;
-                let value = value.parse::<i64>().ok()?;
-                observation.up().all(|(_, node)| node.durable.version(key).value == Some(value))
-            }
-            ["stores", name, key, value] => {
-                let key = Key::parse(key)?;
-                let value = value.parse::<i64>().ok()?;
-                world.node(replica(name)?).is_some_and(|node| node.durable.version(key).value == Some(value))
+            ["stores", place, key, value] => {
+                let (key, value) = (Key::parse(key)?, value.parse::<i64>().ok()?);
+                let stores = |node: &Node| node.durable.version(key).value == Some(value);
+                if *place == "all" {
+                    alive(world).all(|(_, node)| stores(node))
+                } else {
+                    world.node(replica(place)?).is_some_and(stores)
+                }
             }
             ["tag", key, number] => {
                 let key = Key::parse(key)?;
                 let number = number.parse::<u32>().ok()?;
-                observation.up().any(|(_, node)| node.durable.version(key).tag.number >= number)
+                alive(world).any(|(_, node)| node.durable.version(key).tag.number >= number)
             }
             _ => return None,
         };
@@ -80,19 +78,28 @@ impl Spec for Abd {
         property == usize::from(properties::PROGRESS) && is_quiet(world)
     }
 
-    forward!(oracle => oracle::check);
+    /// Requires that the history is linearizable, and that two replicas with the same tag have the same value. Replicas
+    /// need not converge, because an operation ends once a majority has responded.
+    fn oracle(state: &FinalState<'_, Self>) -> Result<(), OracleError> {
+        for (_, node) in state.nodes() {
+            for (key, version) in &node.durable.registers {
+                let mut copies = state.nodes().map(|(_, other)| other.durable.version(*key));
+                require(
+                    copies.all(|copy| copy.tag != version.tag || copy.value == version.value),
+                    "uniqueness of tags",
+                )?;
+            }
+        }
+        state.require_model(Model::Linearizable)
+    }
 }
 
 /// Parses `register n1 x 5 3 n2`: n1 starts with x = 5 and the tag (3, n2).
 fn parse_directive(keyword: &str, arguments: &[&str], names: Names) -> Option<Directive> {
-    match (keyword, arguments) {
-        ("register", [key, value, number, writer]) => {
-            let number = number.parse::<u32>().ok().filter(|number| (1..=NUMBER_MAX).contains(number))?;
-            let tag = Tag { number, writer: names.parse(0, writer)? };
-            Some(Directive { key: Key::parse(key)?, version: Version { tag, value: Some(value.parse().ok()?) } })
-        }
-        _ => None,
-    }
+    let ("register", [key, value, number, writer]) = (keyword, arguments) else { return None };
+    let number = number.parse::<u32>().ok().filter(|number| (1..=NUMBER_MAX).contains(number))?;
+    let tag = Tag { number, writer: names.parse(0, writer)? };
+    Some(Directive { key: Key::parse(key)?, version: Version { tag, value: Some(value.parse().ok()?) } })
 }
 
 fn directive_text(directive: &Directive) -> (&'static str, String) {
@@ -103,5 +110,5 @@ fn directive_text(directive: &Directive) -> (&'static str, String) {
 
 /// Returns whether no running replica coordinates an operation.
 fn is_quiet(world: &World<Abd>) -> bool {
-    world.observation(ProcessId(0)).up().all(|(_, node)| node.running.is_empty())
+    alive(world).all(|(_, node)| node.running.is_empty())
 }

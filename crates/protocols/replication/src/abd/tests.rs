@@ -1,10 +1,9 @@
 //! Tests of ABD on the kernel. Random faults and mutants are tested in `crates/tools/lab`.
 
 use super::message::{Tag, Version};
-use super::mutants::Mutant;
 use super::node::Node;
 use super::properties::{ATOMICITY, UNIQUE_TAGS};
-use super::{Abd, Directive, WRITER, Writers};
+use super::{Abd, Directive, Mutant, WRITER, Writers};
 use consistory_kernel::{
     ClientPolicy, DiskOutcome, Edit, Journal, MS, MessageAction, MessageId, Moment, PPM, ProcessId, Setup, StepId,
     World,

@@ -7,7 +7,6 @@ use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::cards::{
     arc, data_field, field, majority_progress, plain_card, time_field, word_field,
 };
-use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::blocks::why::{nodes, number};
 use consistory_protocol_api::capabilities::Narration;
@@ -61,18 +60,17 @@ impl Render for Abd {
     fn message_fields(message: &Message) -> Vec<Field> {
         let mut fields = match message {
             Message::Query { key, .. } => vec![field("abd.field.register", key)],
-            Message::QueryReply { key, version, .. } => version_fields(*key, *version),
-            Message::Update { key, version, cause, .. } => {
-                let mut fields = version_fields(*key, *version);
-                let cause = match cause {
-                    Cause::Write => "abd.cause.write",
-                    Cause::Read => "abd.cause.read",
-                };
-                fields.push(word_field("abd.field.cause", cause));
-                fields
-            }
+            Message::QueryReply { key, version, .. } | Message::Update { key, version, .. } => vec![
+                field("abd.field.register", key),
+                field("abd.field.value", value_text(*version)),
+                field("abd.field.tag", tag_text(version.tag)),
+            ],
             Message::UpdateReply { .. } => Vec::new(),
         };
+        if let Message::Update { cause, .. } = message {
+            let cause = if *cause == Cause::Write { "abd.cause.write" } else { "abd.cause.read" };
+            fields.push(word_field("abd.field.cause", cause));
+        }
         let round = message.round();
         fields.push(field("abd.field.round", format!("({}, {})", round.life, round.number)));
         fields
@@ -137,14 +135,6 @@ pub(super) fn tag_text(tag: Tag) -> String {
         return "–".to_owned();
     }
     format!("({}, {})", tag.number, process_name(u16::MAX, tag.writer))
-}
-
-fn version_fields(key: Key, version: Version) -> Vec<Field> {
-    vec![
-        field("abd.field.register", key),
-        field("abd.field.value", value_text(version)),
-        field("abd.field.tag", tag_text(version.tag)),
-    ]
 }
 
 /// Formats the operations whose phase matches `filter`: the client, the operation and the number of responses.

@@ -1,14 +1,14 @@
 //! The decisions that explain a run.
 
-use super::Abd;
 use super::message::{Tag, Version};
 use super::node::{ClientRequest, Node, Operation, Phase};
 use super::view::{tag_text, value_text};
+use super::{Abd, Cx};
 use crate::holdings::{ITEMS_MAX, assignment, holdings};
-use consistory_kernel::{Cx, World};
+use consistory_kernel::World;
 use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::kv::Key;
-use consistory_protocol_api::decisions::{Decision, listed};
+use consistory_protocol_api::decisions::{Decision, Weight, listed};
 use consistory_scene::{IntoArg, Text, text};
 
 /// Says which replicas store which values.
@@ -20,19 +20,13 @@ pub(super) fn data(world: &World<Abd>) -> Option<Text> {
 }
 
 /// The coordinator starts a phase, and waits for its peers.
-pub(super) fn begins(cx: &Cx<'_, Abd>, text: Text, request: ClientRequest) -> Decision {
+pub(super) fn begins(cx: &Cx<'_>, text: Text, request: ClientRequest) -> Decision {
     let text = text.with("operation", request.op.caption().into_arg());
     for_request(Decision::cause(with_quorum(cx, text)), request).awaiting(cx.peers())
 }
 
 /// A write takes a tag above the number that its query has found, and above the last one that this writer has `used`.
-pub(super) fn tags(
-    cx: &Cx<'_, Abd>,
-    request: ClientRequest,
-    number: u32,
-    query: Option<&Operation>,
-    used: u32,
-) -> Decision {
+pub(super) fn tags(cx: &Cx<'_>, request: ClientRequest, number: u32, query: Option<&Operation>, used: u32) -> Decision {
     let tag = tag_text(Tag { number, writer: cx.me() });
     let text = match query {
         Some(Operation { phase: Phase::Query { greatest, .. }, answered, .. }) => {
@@ -46,17 +40,15 @@ pub(super) fn tags(
 }
 
 /// A read has its responses, and writes the greatest version back.
-pub(super) fn writes_back(cx: &Cx<'_, Abd>, operation: &Operation, agreed: bool) -> Decision {
-    let decision = if agreed {
-        Decision::cause(about("abd.why.writes_back.agreed", cx, operation))
-    } else {
-        Decision::step(about("abd.why.writes_back", cx, operation))
-    };
+pub(super) fn writes_back(cx: &Cx<'_>, operation: &Operation, agreed: bool) -> Decision {
+    let (key, weight) =
+        if agreed { ("abd.why.writes_back.agreed", Weight::Cause) } else { ("abd.why.writes_back", Weight::Step) };
+    let decision = Decision::new(about(key, cx, operation), weight);
     for_request(decision, operation.asked).awaiting(cx.peers())
 }
 
 /// The coordinator replies to the client.
-pub(super) fn responds(cx: &Cx<'_, Abd>, operation: &Operation) -> Decision {
+pub(super) fn responds(cx: &Cx<'_>, operation: &Operation) -> Decision {
     let key = match operation.phase {
         Phase::Query { .. } => "abd.why.returns.early",
         Phase::Update { .. } if operation.asked.op.is_write() => "abd.why.acknowledges",
@@ -66,7 +58,7 @@ pub(super) fn responds(cx: &Cx<'_, Abd>, operation: &Operation) -> Decision {
     for_request(Decision::cause(about(key, cx, operation)), operation.asked)
 }
 
-pub(super) fn retries(cx: &Cx<'_, Abd>, operation: &Operation) -> Decision {
+pub(super) fn retries(cx: &Cx<'_>, operation: &Operation) -> Decision {
     let key =
         if matches!(operation.phase, Phase::Query { .. }) { "abd.why.retries.query" } else { "abd.why.retries.update" };
     let silent = || cx.peers().filter(|peer| !operation.answered.contains(*peer));
@@ -90,16 +82,13 @@ pub(super) fn compares(key: Key, old: Version, new: Version, is_taken: bool) -> 
 }
 
 /// Returns a sentence with an operation, the version and the responders of its phase, and the quorum.
-fn about(key: &'static str, cx: &Cx<'_, Abd>, operation: &Operation) -> Text {
+fn about(key: &'static str, cx: &Cx<'_>, operation: &Operation) -> Text {
     let (Phase::Query { greatest: version, .. } | Phase::Update { version }) = operation.phase;
-    let (op, nodes) = (operation.asked.op, listed(operation.answered.nodes()));
-    with_quorum(
-        cx,
-        text!(key, operation = op.caption(), value = value(op.key(), version), tag = tag_text(version.tag), nodes),
-    )
+    let (op, tag, nodes) = (operation.asked.op, tag_text(version.tag), listed(operation.answered.nodes()));
+    with_quorum(cx, text!(key, operation = op.caption(), value = value(op.key(), version), tag, nodes))
 }
 
-fn with_quorum(cx: &Cx<'_, Abd>, text: Text) -> Text {
+fn with_quorum(cx: &Cx<'_>, text: Text) -> Text {
     text.with("quorum", Node::quorum(cx).into_arg()).with("total", cx.node_count().into_arg())
 }
 

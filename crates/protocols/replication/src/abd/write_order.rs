@@ -5,8 +5,10 @@
 //! after an intervening write, the register has reverted to an old value.
 
 use super::message::Tag;
+use super::node::ClientRequest;
 use consistory_kernel::{Chunks, Map, ProcessId};
 use consistory_protocol_api::blocks::kv::Key;
+use consistory_protocol_api::blocks::numbers::{partition_point, saturating_u32};
 
 /// The writes of a run.
 #[derive(Clone, Debug, Default, Hash)]
@@ -21,13 +23,8 @@ pub(super) struct WriteOrder {
 
 impl WriteOrder {
     /// Records the tag of a write. `is_seen` returns whether a client has observed a tag.
-    pub(super) fn record_tag(
-        &mut self,
-        (client, serial): (ProcessId, u32),
-        key: Key,
-        tag: Tag,
-        is_seen: impl Fn(Tag) -> bool,
-    ) {
+    pub(super) fn record_tag(&mut self, request: ClientRequest, tag: Tag, is_seen: impl Fn(Tag) -> bool) {
+        let (client, serial, key) = (request.client, request.serial, request.op.key());
         let writes = self.writes.entry(client).or_default();
         if writes.last().is_none_or(|(last, _)| *last < serial) {
             writes.push((serial, tag));
@@ -61,14 +58,7 @@ impl WriteOrder {
 
 /// Finds the tag of a write by binary search on the sequence number.
 fn find(writes: &Chunks<(u32, Tag)>, serial: u32) -> Option<Tag> {
-    let (mut from, mut until) = (0, writes.len());
-    while from < until {
-        let middle = usize::midpoint(from, until);
-        let (found, tag) = *writes.get(middle)?;
-        if found == serial {
-            return Some(tag);
-        }
-        if found < serial { from = middle + 1 } else { until = middle }
-    }
-    None
+    let is_earlier = |index: u32| writes.get(index as usize).is_some_and(|(known, _)| *known < serial);
+    let &(found, tag) = writes.get(partition_point(saturating_u32(writes.len()), is_earlier) as usize)?;
+    (found == serial).then_some(tag)
 }

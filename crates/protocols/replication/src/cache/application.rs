@@ -5,10 +5,8 @@ use super::node::Timer;
 use super::strategy::Step;
 use super::{CACHE, Cache, Config, Cx, PRIMARY, why};
 use consistory_kernel::{Fact, Map, ProcessId, Request, Response, trace};
-use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::register::{Op, Reply};
-use consistory_protocol_api::decisions::{Decision, because};
-use consistory_scene::text;
+use consistory_protocol_api::decisions::because;
 
 /// How often a server sends one request before it abandons the task.
 const ATTEMPTS_MAX: u8 = 10;
@@ -125,15 +123,7 @@ impl Application {
             self.send(cx, id, task);
         } else {
             trace!(cx, "abandon");
-            because(cx, || {
-                Decision::step(text!(
-                    "cache.why.abandons",
-                    operation = task.op.caption(),
-                    count = u16::from(ATTEMPTS_MAX)
-                ))
-                .for_request(task.client, task.serial)
-                .on_card()
-            });
+            because(cx, || why::abandons(&task, ATTEMPTS_MAX));
             cx.note("cache.abandons", &[("client", Fact::Process(task.client))]);
         }
     }

@@ -11,7 +11,7 @@ use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
 
 /// The state of a database server.
-#[derive(Clone, Debug, Hash)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Database {
     pub(super) durable: Durable,
     /// Whether this server invalidates the cache from its change log.
@@ -27,13 +27,7 @@ pub(crate) struct Database {
 impl Database {
     pub(super) fn start(cx: &mut Cx<'_>, durable: &Durable) -> Self {
         trace!(cx, "recover", durable.position);
-        let mut database = Self {
-            durable: durable.clone(),
-            is_invalidator: false,
-            replicated: 0,
-            invalidating: 0,
-            has_queried: Unhashed(false),
-        };
+        let mut database = Self { durable: durable.clone(), ..Self::default() };
         if cx.me() == PRIMARY {
             database.replicate(cx);
         } else if cx.has_lost_disk() {
@@ -58,19 +52,16 @@ impl Database {
     pub(super) fn on_timer(&mut self, cx: &mut Cx<'_>, timer: Timer) {
         self.has_queried.0 = false;
         if timer == Timer::Replicate {
-            self.replicate(cx);
-        } else {
-            if cx.has_mutant(Mutant::InvalidateOnce) {
-                cx.apply_and_persist(&mut self.durable, Record::Invalidated(self.invalidating));
-            } else {
-                because(cx, || {
-                    Decision::attempt(text!("cache.why.invalidates_again"), "step.timeouts").missing([CACHE])
-                });
-            }
-            trace!(cx, "invalidate-timeout");
-            self.invalidating = 0;
-            self.invalidate(cx);
+            return self.replicate(cx);
         }
+        if cx.has_mutant(Mutant::InvalidateOnce) {
+            cx.apply_and_persist(&mut self.durable, Record::Invalidated(self.invalidating));
+        } else {
+            because(cx, || Decision::attempt(text!("cache.why.invalidates_again"), "step.timeouts").missing([CACHE]));
+        }
+        trace!(cx, "invalidate-timeout");
+        self.invalidating = 0;
+        self.invalidate(cx);
     }
 
     fn execute(&mut self, cx: &mut Cx<'_>, from: ProcessId, id: Id, key: Key, write: Option<Write>) {

@@ -4,24 +4,24 @@
 //! Each process has a lane. A trail is the arrow that a past message leaves between two lanes. An inline cache is a
 //! cache that accesses the database itself (write-through or write-behind).
 
-use super::message::{Id, Message, Value, value_fact};
+use super::message::{Message, MessageKind, Value, value_fact};
 use super::node::{Node, Timer};
 use super::notes;
 use super::spec::statistics;
 use super::statistics::KeyHistory;
-use super::{CACHE, Cache, FIRST_SERVER, PRIMARY, REPLICA, properties, state, view};
+use super::{CACHE, Cache, FIRST_SERVER, PRIMARY, REPLICA, properties, view};
 use consistory_kernel::notes::is_crash;
-use consistory_kernel::{MS, Payload, ProcessId, StepKind, Time, Violation, World};
+use consistory_kernel::{MS, ProcessId, StepKind, Time, Violation, World};
 use consistory_protocol_api::blocks::conflict::{Contradiction, stated, worded};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::register::{Op, Reply};
-use consistory_protocol_api::blocks::why::{node_text, nodes, number};
+use consistory_protocol_api::blocks::why::{armed_timer, nodes};
 use consistory_protocol_api::diagram::{DiagramContext, PastNote, PastOperation, PastStep};
 use consistory_protocol_api::internal::timeline_diagram::{
     Access, History, TimeAxis, aged, duration, message_name, minor_messages, timeline_diagram,
 };
 use consistory_scene::diagram::{Alert, Chip, Diagram, Lanes, Stroke};
-use consistory_scene::{Arg, Text, Tone};
+use consistory_scene::{Arg, Text, Tone, text};
 
 /// The length of the period that the figure shows.
 const WINDOW: Time = 400 * MS;
@@ -70,7 +70,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Cache>) -> Diagram {
         matches!(message, Message::Ack(_) | Message::Replicated(_) | Message::Invalidated(_))
             || (matches!(message, Message::Replicate { .. }) && !is_replica_read(world))
     };
-    let (note, tone) = state::describe(world, key);
+    let (note, tone) = describe(world, key);
     timeline_diagram(WINDOW, &|length| timeline.lanes(cx, length).into())
         .receding(minor_messages(cx, &is_minor))
         .toned_note(note, tone)
@@ -80,29 +80,21 @@ pub(super) fn violation(world: &World<Cache>, violation: &Violation) -> Option<A
     let monitor = world.monitor();
     if violation.property == properties::DURABLE_WRITES {
         let (key, value) = monitor.lost?;
-        let sentence = node_text("cache.diagram.violation.lost", *violation.nodes.first()?);
-        let alert = Alert::new(sentence.with("key", key.fact().into()).with("value", number(value)));
+        let node = *violation.nodes.first()?;
+        let alert = Alert::new(text!("cache.diagram.violation.lost", node, key = Arg::from(key.fact()), value));
+        let lost = worded("conflict.after_crash", "conflict.lost");
         return Some(alert.marking([PRIMARY]).between(
             "cache.conflict.lost",
             stated("conflict.acknowledged", "value"),
-            worded("conflict.after_crash", "conflict.lost"),
+            lost,
         ));
     }
     let (key, cached) = monitor.stale_entry(world.config())?;
-    let sentence = Text::key("cache.diagram.violation.stale")
-        .with("key", key.fact().into())
-        .with("cached", value_fact(cached).into())
-        .with("stored", value_fact(monitor.primary.value(key)).into());
-    Some(
-        Alert::new(sentence)
-            .marking([value_element_id(CACHE, key)])
-            .contrasting([value_element_id(PRIMARY, key)])
-            .between(
-                "cache.conflict.stale",
-                stated("cache.conflict.stored", "stored"),
-                stated("cache.conflict.cached", "cached"),
-            ),
-    )
+    let [cached, stored] = [cached, monitor.primary.value(key)].map(|value| Arg::from(value_fact(value)));
+    let alert = Alert::new(text!("cache.diagram.violation.stale", key = Arg::from(key.fact()), cached, stored));
+    let alert = alert.marking([value_element_id(CACHE, key)]).contrasting([value_element_id(PRIMARY, key)]);
+    let (stored, cached) = (stated("cache.conflict.stored", "stored"), stated("cache.conflict.cached", "cached"));
+    Some(alert.between("cache.conflict.stale", stored, cached))
 }
 
 /// Returns whether a cache miss queries the database's replica rather than its primary.
@@ -123,7 +115,7 @@ fn shown_key(cx: &DiagramContext<'_, Cache>) -> Key {
         return pending.op.key();
     }
     // This is a stale key if there is one, and otherwise the key that changed last.
-    state::focus(cx.world)
+    focus(cx.world)
 }
 
 /// Returns the id of the diagram element that shows a node's current value.
@@ -201,17 +193,12 @@ impl Timeline<'_> {
         // Find when the database last stopped storing the value that the read returned. If the database still stores
         // the value, this time is `Time::MAX`.
         let stored = self.changes.values[PRIMARY.index()].periods(Time::MAX);
-        let replaced_at = stored
-            .filter(|(_, value)| operation.reply == Some(&Reply::Read(*value)))
-            .map(|(during, _)| during.end)
-            .max();
+        let returned = stored.filter(|(_, value)| operation.reply == Some(&Reply::Read(*value)));
+        let replaced_at = returned.map(|(during, _)| during.end).max();
         // With an inline cache, writes go through the cache, so a read cannot be judged by the database's value.
         let is_comparable = *operation.op == Op::Read(self.key) && !self.world.config().strategy.is_inline();
-        if is_comparable && replaced_at.is_some_and(|time| time < operation.invoked_at) {
-            Access::StaleRead
-        } else {
-            Access::Read
-        }
+        let is_stale = is_comparable && replaced_at.is_some_and(|time| time < operation.invoked_at);
+        if is_stale { Access::StaleRead } else { Access::Read }
     }
 
     fn value_chip(&self, value: Value) -> Chip {
@@ -318,10 +305,8 @@ impl Timeline<'_> {
     fn value_read(&self, step: &PastStep<'_>) -> Option<Value> {
         // In this earlier step, the cache or the database received the request and sent the response.
         let request_step = self.history.cause_of(step)?;
-        // `delivered` returns only a message's kind, so the fields of these two messages are placeholders.
-        let query_kind = Message::Query(Id::default(), self.key).kind();
-        let hit_kind = Message::Hit(Id::default(), None).kind();
-        let is_read = request_step.delivered() == Some(query_kind) || step.delivered() == Some(hit_kind);
+        let is_read = request_step.delivered() == Some(MessageKind::Query as u8)
+            || step.delivered() == Some(MessageKind::Hit as u8);
         if !is_read || statistics(self.world).keys.len() > 1 {
             return None;
         }
@@ -352,11 +337,45 @@ impl Timeline<'_> {
             return Some(view::tone(value));
         }
         // Of the remaining messages, only lookups, messages to the cache and lost messages get a trail.
-        // Only the kinds of the lookups are compared, so their fields are placeholders.
-        let id = Id::default();
-        let lookups = [Message::Get(id, self.key), Message::Miss(id, None), Message::Query(id, self.key)];
-        let is_lookup = lookups.iter().any(|message| step.delivered() == Some(message.kind()));
+        let kind = step.delivered().and_then(MessageKind::from_index);
+        let is_lookup = matches!(kind, Some(MessageKind::Get | MessageKind::Miss | MessageKind::Query));
         let is_shown = is_lookup || step.record.actor == CACHE || step.record.kind == StepKind::Lose;
         is_shown.then_some(Tone::Muted)
+    }
+}
+
+/// Returns the key of most interest: one that is left stale, or differs, or else has changed last.
+fn focus(world: &World<Cache>) -> Key {
+    let keys = statistics(world).keys.iter();
+    let latest = keys.max_by_key(|(_, history)| (history.stale.current().is_some(), history.changed_at));
+    let stale = world.monitor().stale_entry(world.config()).map(|(key, _)| key);
+    stale.or(latest.map(|(key, _)| *key)).unwrap_or(Key::numbered(0))
+}
+
+/// Says how the cache's entry for a key relates to the database, and what will correct a difference.
+fn describe(world: &World<Cache>, key: Key) -> (Text, Tone) {
+    let monitor = world.monitor();
+    let config = world.config();
+    let text = |word| {
+        Text::key(word).with("key", key.fact().into()).with("stored", value_fact(monitor.primary.value(key)).into())
+    };
+    let Some(cached) = monitor.cache.entries.get(&key) else {
+        let sentence = match monitor.cache.leases.get(&key) {
+            Some(lease) => text("cache.state.leased").with("node", Arg::Process(lease.holder)),
+            None if world.node(CACHE).is_none() => text("cache.state.down"),
+            None => text("cache.state.absent").with("node", Arg::Process(config.source())),
+        };
+        return (sentence, Tone::Neutral);
+    };
+    let text = |word| text(word).with("cached", value_fact(*cached).into());
+    match (monitor.writer(config, key), armed_timer(world, CACHE, Timer::Expiry(key))) {
+        _ if !monitor.differs(key) => (text("cache.state.fresh"), Tone::Neutral),
+        _ if monitor.cache.is_dirty(key) => (text("cache.state.dirty"), Tone::Warning),
+        (Some(node @ (PRIMARY | REPLICA)), _) => {
+            (text("cache.state.logged").with("node", Arg::Process(node)), Tone::Warning)
+        }
+        (Some(node), _) => (text("cache.state.writing").with("node", Arg::Process(node)), Tone::Warning),
+        (None, Some(expiry)) => (text("cache.state.expiring").with("time", Arg::Time(expiry.fires_at)), Tone::Bad),
+        (None, None) => (text("cache.state.stale"), Tone::Bad),
     }
 }

@@ -46,7 +46,7 @@ pub(crate) struct Row {
 
 /// A message between nodes. A response repeats the id of its request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
-#[message(prefix = "cache", bytes = 32)]
+#[message(prefix = "cache", kinds = MessageKind, bytes = 32)]
 pub(crate) enum Message {
     #[message(filled('G', Circle))]
     Get(Id, Key),

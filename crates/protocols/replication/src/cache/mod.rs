@@ -14,7 +14,6 @@ mod notes;
 mod oracle;
 pub(crate) mod properties;
 mod spec;
-mod state;
 mod statistics;
 mod strategy;
 mod view;

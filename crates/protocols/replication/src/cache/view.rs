@@ -6,7 +6,7 @@ use super::{CACHE, Cache, FIRST_SERVER, PRIMARY, REPLICA, diagram, why};
 use consistory_kernel::{MS, Map, ProcessId, World};
 use consistory_protocol_api::blocks::cards::{arc, data_field, field, first_entries, plain_card};
 use consistory_protocol_api::blocks::kv::Key;
-use consistory_protocol_api::blocks::labels::{named, named_list};
+use consistory_protocol_api::blocks::labels::{key_value, named, named_list};
 use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::capabilities::{DiagramOptions, Narration};
 use consistory_protocol_api::message_style::StyledMessage;
@@ -122,7 +122,7 @@ pub(super) fn symbol(value: Value) -> String {
 }
 
 pub(super) fn entry(key: Key, value: Value) -> String {
-    format!("{key} = {}", symbol(value))
+    key_value(key, value)
 }
 
 /// Returns the colour of a value, which is the same wherever it is stored.

@@ -41,6 +41,11 @@ pub(super) fn sends(cx: &Cx<'_>, task: &Task, peer: ProcessId, is_retry: bool) -
     decision.awaiting([peer]).for_request(task.client, task.serial).on_card()
 }
 
+pub(super) fn abandons(task: &Task, attempts: u8) -> Decision {
+    let text = text!("cache.why.abandons", operation = task.op.caption(), count = u16::from(attempts));
+    Decision::step(text).for_request(task.client, task.serial).on_card()
+}
+
 /// A reader has been told to wait for another's lease.
 pub(super) fn waits(task: &Task) -> Decision {
     let text = text!("cache.why.waits", key = task.op.key().to_string());

@@ -30,10 +30,7 @@ const SUCCESSOR: isize = 1;
 const SOURCE: LogSource<ChainReplication> = LogSource {
     index_word: "chain-replication.diagram.position",
     epoch_word: "diagram.log.epoch",
-    indices: |world, id| {
-        let length = world.disk(id).map_or(0, |disk| saturating_u32(disk.history.len()));
-        1..length + 1
-    },
+    indices: |world, id| 1..1 + world.disk(id).map_or(0, |disk| saturating_u32(disk.history.len())),
     entry: |world, id, index| {
         let (update, _) = world.disk(id)?.history.get(index as usize - 1)?;
         Some(entry(world, index, update).committed(server(world, id).is_some_and(|server| index <= server.acked)))
@@ -221,7 +218,6 @@ impl View<'_> {
     }
 
     fn note(&self) -> (Text, Tone) {
-        let with_updates = |text: Text, updates: Range<u32>| text.with("updates", Arg::Plain(format_updates(&updates)));
         let links = &self.chain.links[..];
         let (Some(&head), Some(&tail)) = (links.first(), links.last()) else {
             return (Text::key("chain-replication.diagram.all_down"), Tone::Warning);
@@ -229,11 +225,9 @@ impl View<'_> {
         if let Some(text) = self.failure_note() {
             return (text, Tone::Warning);
         }
-        if let Some((from, to)) = self.resend.filter(|(from, _)| !self.sent(*from).is_empty()) {
-            return (
-                with_updates(pair_text("chain-replication.diagram.resends", from, to), self.sent(from)),
-                Tone::Warning,
-            );
+        if let Some((node, other)) = self.resend.filter(|(from, _)| !self.sent(*from).is_empty()) {
+            let updates = format_updates(&self.sent(node));
+            return (text!("chain-replication.diagram.resends", node, other, updates), Tone::Warning);
         }
         if self.chain.is_growing
             && let &[.., previous, _] = links
@@ -246,10 +240,8 @@ impl View<'_> {
         // A removed server may have updates that the head lacks. Those updates are lost.
         let mut removed = servers(self.world.node_count()).filter(|id| !links.contains(id));
         if let Some(id) = removed.find(|id| self.length(*id) > received) {
-            return (
-                with_updates(node_text("chain-replication.diagram.lost", id), received..self.length(id)),
-                Tone::Warning,
-            );
+            let updates = format_updates(&(received..self.length(id)));
+            return (text!("chain-replication.diagram.lost", node = id, updates), Tone::Warning);
         }
         let text = if received > committed {
             let holders: Vec<_> = links.iter().copied().filter(|id| self.length(*id) > committed).collect();
@@ -294,7 +286,7 @@ pub(super) fn violation(world: &World<ChainReplication>, violation: &Violation) 
         }
         (properties::STRONG_CONSISTENCY, &[id]) => {
             // Each reply to a client is based on a server's history. This is the longest of those histories.
-            let replied_history = world.monitor().longest_reply();
+            let replied_history = &world.monitor().longest_reply;
             let Some(index) = first_missing(replied_history, history(id)?) else {
                 // The server now has all of that history, so there is no missing update to point to.
                 return Some(Alert::new(node_text("chain-replication.diagram.forked", id)).between(

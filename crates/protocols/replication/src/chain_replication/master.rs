@@ -1,8 +1,8 @@
 //! The master (§3). It never removes the last server that has the history.
 
 use super::node::{Chain, Disk, Message, Timer, Write};
-use super::{ChainReplication, Mutant, server, why};
-use consistory_kernel::{Cx, Event, Fact, MarkKind, ProcessId, Request, Response, trace};
+use super::{ChainReplication, Cx, Mutant, server, why};
+use consistory_kernel::{Event, Fact, MarkKind, ProcessId, Request, Response, trace};
 use consistory_protocol_api::blocks::control_nodes::MissedHeartbeats;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
@@ -15,7 +15,7 @@ pub(super) struct Master {
 }
 
 impl Master {
-    pub(super) fn start(cx: &mut Cx<'_, ChainReplication>, disk: &Disk) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, disk: &Disk) -> Self {
         trace!(cx, "master-start");
         cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
         Self {
@@ -25,7 +25,7 @@ impl Master {
         }
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, ChainReplication>, event: &Event<ChainReplication>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: &Event<ChainReplication>) {
         match *event {
             Event::Client(Request { client, serial, op }) => {
                 trace!(cx, "master-request", client);
@@ -81,7 +81,7 @@ impl Master {
         }
     }
 
-    fn remove(&mut self, cx: &mut Cx<'_, ChainReplication>, server: ProcessId) {
+    fn remove(&mut self, cx: &mut Cx<'_>, server: ProcessId) {
         trace!(cx, "remove", server);
         let Chain { links, is_growing, .. } = &mut self.chain;
         let is_new = *is_growing && links.last() == Some(&server);
@@ -99,7 +99,7 @@ impl Master {
         self.announce(cx, "chain-replication.removes", server);
     }
 
-    fn announce(&mut self, cx: &mut Cx<'_, ChainReplication>, what: &'static str, server: ProcessId) {
+    fn announce(&mut self, cx: &mut Cx<'_>, what: &'static str, server: ProcessId) {
         self.chain.epoch += 1;
         trace!(cx, "announce", self.chain.epoch);
         cx.persist(Write::Links(self.chain.clone()));

@@ -14,17 +14,17 @@ mod spec;
 mod view;
 mod why;
 
-use consistory_kernel::{Cx, Event, MS, Parameter, Protocol, Time};
+use consistory_kernel::{Event, MS, Parameter, Protocol, Time};
 use consistory_protocol_api::blocks::kv;
 use consistory_protocol_api::{Parameters, mutants};
 
 consistory_protocol_api::register!(ChainReplication);
 
-/// The protocol.
+type Cx<'a> = consistory_kernel::Cx<'a, ChainReplication>;
+
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ChainReplication;
 
-/// Parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "chain-replication")]
 pub(crate) struct Config {
@@ -67,11 +67,11 @@ impl Protocol for ChainReplication {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, disk: &Self::Durable) -> Self::Node {
+    fn start(cx: &mut Cx<'_>, disk: &Self::Durable) -> Self::Node {
         node::Node::start(cx, disk)
     }
 
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
+    fn step(cx: &mut Cx<'_>, node: &mut Self::Node, event: Event<Self>) {
         node.step(cx, event);
     }
 }

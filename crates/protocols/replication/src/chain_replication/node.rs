@@ -1,11 +1,11 @@
 //! The master and server roles, their stable storage and the messages.
 
-use super::ChainReplication;
 use super::master::Master;
 use super::server::Server;
-use consistory_kernel::{Chunks, Cx, Digest, Event, Never, ProcessId, Storage};
+use super::{ChainReplication, Cx};
+use consistory_kernel::{Chunks, Event, Never, ProcessId, Storage};
 use consistory_protocol_api::Message;
-use consistory_protocol_api::blocks::applied_log::{ReceivedRequest, Unhashed};
+use consistory_protocol_api::blocks::applied_log::{ReceivedRequest, Unhashed, digest_of};
 use consistory_protocol_api::blocks::control_nodes::{MASTER, servers};
 use consistory_protocol_api::blocks::kv;
 use core::hash::{Hash, Hasher};
@@ -71,9 +71,8 @@ impl Storage for Disk {
             Write::Links(chain) => self.chain = Some(chain.clone()),
             Write::Replace(since, history) => (self.since, self.history) = (*since, history.clone()),
             Write::Append(update) => {
-                let mut all = Digest::default();
-                (self.history.last().map(|last| last.1), update).hash(&mut all);
-                self.history.push((*update, all.value()));
+                let digest = digest_of(&(self.history.last().map(|(_, digest)| *digest), update));
+                self.history.push((*update, digest));
             }
         }
     }
@@ -99,7 +98,6 @@ pub(crate) enum Message {
     Links { life: u32, chain: Chain },
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Timer {
     Tick,
@@ -139,7 +137,7 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    pub(super) fn start(cx: &mut Cx<'_, ChainReplication>, disk: &Disk) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, disk: &Disk) -> Self {
         let role = if cx.me() == MASTER {
             Role::Master(Master::start(cx, disk))
         } else {
@@ -148,7 +146,7 @@ impl Node {
         Self { role, events: Unhashed::default() }
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, ChainReplication>, event: Event<ChainReplication>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<ChainReplication>) {
         self.events.0.clear();
         match &mut self.role {
             Role::Master(master) => master.step(cx, &event),

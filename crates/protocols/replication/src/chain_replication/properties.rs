@@ -22,7 +22,7 @@ properties! { "chain-replication.property." {
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Monitor {
     /// The longest history that a reply has reflected.
-    longest_reply: History,
+    pub(super) longest_reply: History,
     /// Whether two replies have reflected histories of which neither is a prefix of the other.
     has_forked: bool,
     /// The client and serial number of each acknowledged write. A retry repeats them.
@@ -46,11 +46,6 @@ impl Monitor {
     /// Returns the epoch in which the head appended the update with this number. Servers do not store it.
     pub(super) fn epoch_of(&self, index: u32) -> u32 {
         self.heads.0.iter().rfind(|head| head.length < index).map_or(1, |head| head.epoch)
-    }
-
-    /// Returns the longest history that a reply has reflected.
-    pub(super) fn longest_reply(&self) -> &History {
-        &self.longest_reply
     }
 
     /// Returns the number of acknowledged writes that `history` lacks.

@@ -2,8 +2,8 @@
 
 use super::node::{Chain, Disk, History, Message, ServerEvent, Timer, Update, Write};
 use super::service::Job;
-use super::{ChainReplication, Mutant, why};
-use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Request, Response, trace};
+use super::{ChainReplication, Cx, Mutant, why};
+use consistory_kernel::{Event, Fact, Map, MarkKind, ProcessId, Request, Response, trace};
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::blocks::kv;
 use consistory_protocol_api::blocks::numbers::saturating_u32;
@@ -33,7 +33,7 @@ pub(super) struct Server {
 }
 
 impl Server {
-    pub(super) fn start(cx: &mut Cx<'_, ChainReplication>, disk: &Disk) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, disk: &Disk) -> Self {
         let mut server = Self { disk: disk.clone(), ..Self::default() };
         if cx.is_initial_boot() {
             server.chain = Chain::first(cx.node_count());
@@ -66,12 +66,7 @@ impl Server {
             && (!self.chain.is_growing || self.chain.links.last() != Some(&me) || self.disk.since == self.chain.epoch)
     }
 
-    pub(super) fn step(
-        &mut self,
-        cx: &mut Cx<'_, ChainReplication>,
-        event: Event<ChainReplication>,
-        events: &mut Vec<ServerEvent>,
-    ) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<ChainReplication>, events: &mut Vec<ServerEvent>) {
         let before = self.acked;
         match event {
             Event::Client(Request { client, serial, op }) => {
@@ -109,27 +104,27 @@ impl Server {
         }
     }
 
-    pub(super) fn handle(&mut self, cx: &mut Cx<'_, ChainReplication>, job: Job, events: &mut Vec<ServerEvent>) {
+    pub(super) fn handle(&mut self, cx: &mut Cx<'_>, job: Job, events: &mut Vec<ServerEvent>) {
         match job {
             Job::Request(request) => self.on_request(cx, request, events),
             Job::Message(from, message) => self.on_message(cx, from, message),
         }
     }
 
-    fn send_heartbeat(&self, cx: &mut Cx<'_, ChainReplication>) {
+    fn send_heartbeat(&self, cx: &mut Cx<'_>) {
         cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
         cx.send(MASTER, Message::Beat { life: self.life, epoch: self.chain.epoch, since: self.disk.since });
     }
 
-    fn on_request(
-        &mut self,
-        cx: &mut Cx<'_, ChainReplication>,
-        Update { client, serial, op }: Update,
-        events: &mut Vec<ServerEvent>,
-    ) {
+    fn on_request(&mut self, cx: &mut Cx<'_>, request: Update, events: &mut Vec<ServerEvent>) {
+        let Update { client, serial, op } = request;
         let is_read = matches!(op, kv::Op::Read(_));
         let server = server_for(&self.chain, op);
-        let redirect = Response::Redirect(server.filter(|id| *id != cx.me()));
+        let redirect = |cx: &mut Cx<'_>| {
+            let other = server.filter(|id| *id != cx.me());
+            because(cx, || why::redirects(op, other).for_request(client, serial));
+            cx.reply(client, serial, Response::Redirect(other));
+        };
         if is_read {
             trace!(cx, "read", client);
             trace!(cx, "is-tail", cx.me(), self.chain.tail());
@@ -140,8 +135,7 @@ impl Server {
                 cx.reply(client, serial, Response::Done(self.store.execute(op)));
             } else {
                 trace!(cx, "redirect-read");
-                because(cx, || why::redirects(op, server.filter(|id| *id != cx.me())).for_request(client, serial));
-                cx.reply(client, serial, redirect);
+                redirect(cx);
             }
             return;
         }
@@ -150,19 +144,18 @@ impl Server {
         if server == Some(cx.me()) {
             trace!(cx, "accept-write", self.length() + 1);
             // A retry also travels down the chain. It changes nothing, and the tail replies to it.
-            self.append(cx, Update { client, serial, op });
+            self.append(cx, request);
             self.forward(cx, self.length() - 1);
             if cx.has_mutant(Mutant::HeadReplies) {
                 self.reply_after(cx, self.length() - 1, events);
             }
         } else {
             trace!(cx, "redirect-write");
-            because(cx, || why::redirects(op, server.filter(|id| *id != cx.me())).for_request(client, serial));
-            cx.reply(client, serial, redirect);
+            redirect(cx);
         }
     }
 
-    fn on_message(&mut self, cx: &mut Cx<'_, ChainReplication>, from: ProcessId, message: Message) {
+    fn on_message(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: Message) {
         let own = self.chain.epoch;
         let length = self.length();
         match message {
@@ -215,24 +208,18 @@ impl Server {
         }
     }
 
-    fn append(&mut self, cx: &mut Cx<'_, ChainReplication>, update: Update) {
+    fn append(&mut self, cx: &mut Cx<'_>, update: Update) {
         cx.apply_and_persist(&mut self.disk, Write::Append(update));
         because(cx, || why::appends(cx, self, update));
         self.store.apply(update.client, update.serial, update.op);
     }
 
-    fn forward(&self, cx: &mut Cx<'_, ChainReplication>, after: u32) {
+    fn forward(&self, cx: &mut Cx<'_>, after: u32) {
         trace!(cx, "forward", self.length().saturating_sub(after));
         let Some(next) = self.chain.neighbour(cx.me(), 1).filter(|_| after < self.length()) else { return };
         trace!(cx, "send-updates", next);
-        cx.send(
-            next,
-            Message::Updates {
-                epoch: self.chain.epoch,
-                after,
-                updates: self.disk.history.iter_from(after as usize).map(|(update, _)| *update).collect(),
-            },
-        );
+        let updates = self.disk.history.iter_from(after as usize).map(|(update, _)| *update).collect();
+        cx.send(next, Message::Updates { epoch: self.chain.epoch, after, updates });
     }
 
     /// Returns the successor, if a retransmission would send it unacknowledged updates.
@@ -242,7 +229,7 @@ impl Server {
     }
 
     /// Retransmits to the successor, which may be new or may have missed a message.
-    fn retransmit(&mut self, cx: &mut Cx<'_, ChainReplication>) {
+    fn retransmit(&mut self, cx: &mut Cx<'_>) {
         self.stalled_ticks = 0;
         trace!(cx, "resend");
         match self.chain.links[..] {
@@ -257,7 +244,7 @@ impl Server {
         }
     }
 
-    fn reply_after(&self, cx: &mut Cx<'_, ChainReplication>, after: u32, events: &mut Vec<ServerEvent>) {
+    fn reply_after(&self, cx: &mut Cx<'_>, after: u32, events: &mut Vec<ServerEvent>) {
         events.push(ServerEvent::Replied { is_read: false });
         for (update @ Update { client, serial, .. }, _) in self.disk.history.iter_from(after as usize) {
             if let Some((_, reply)) = self.store.session(*client).filter(|(last, _)| last == serial) {

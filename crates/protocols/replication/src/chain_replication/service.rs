@@ -1,9 +1,9 @@
 //! Service times (§5.1): a server works on one request or update at a time, in the order of arrival.
 
-use super::ChainReplication;
+use super::Cx;
 use super::node::{Message, ServerEvent, Timer, Update};
 use super::server::{Server, server_for};
-use consistory_kernel::{Cx, ProcessId, Time, trace};
+use consistory_kernel::{ProcessId, Time, trace};
 use consistory_protocol_api::blocks::kv;
 use consistory_protocol_api::blocks::numbers::saturating_u32;
 
@@ -19,7 +19,7 @@ pub(super) enum Job {
 
 impl Server {
     /// Handles a job at once if it takes no time, and otherwise queues it.
-    pub(super) fn receive(&mut self, cx: &mut Cx<'_, ChainReplication>, job: Job, events: &mut Vec<ServerEvent>) {
+    pub(super) fn receive(&mut self, cx: &mut Cx<'_>, job: Job, events: &mut Vec<ServerEvent>) {
         let time = self.service_time(cx, &job);
         if time == 0 {
             return self.handle(cx, job, events);
@@ -34,7 +34,7 @@ impl Server {
         }
     }
 
-    pub(super) fn on_served(&mut self, cx: &mut Cx<'_, ChainReplication>, events: &mut Vec<ServerEvent>) {
+    pub(super) fn on_served(&mut self, cx: &mut Cx<'_>, events: &mut Vec<ServerEvent>) {
         if let Some(job) = self.queue.pop_front() {
             self.handle(cx, job, events);
         }
@@ -44,7 +44,7 @@ impl Server {
     }
 
     /// Redirects, duplicates and control messages take no time.
-    fn service_time(&self, cx: &Cx<'_, ChainReplication>, job: &Job) -> Time {
+    fn service_time(&self, cx: &Cx<'_>, job: &Job) -> Time {
         match job {
             Job::Request(request) if server_for(&self.chain, request.op) != Some(cx.me()) => 0,
             Job::Request(Update { op: kv::Op::Read(_), .. }) => cx.config().query_time,

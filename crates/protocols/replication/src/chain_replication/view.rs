@@ -1,6 +1,6 @@
 //! Renders the histories. An update appears from head to tail, and turns solid as its acknowledgement travels back.
 
-use super::node::{Chain, Disk, Message, Node, Role, Timer};
+use super::node::{Disk, Message, Node, Role, Timer};
 use super::{ChainReplication, diagram, why};
 use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::cards::{data_field, plain_card, store_fields, text_field};
@@ -22,36 +22,22 @@ impl Render for ChainReplication {
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (chain, card) = match &node.role {
-            Role::Master(master) => (
-                &master.chain,
-                Card {
-                    fields: vec![text_field(
-                        "chain-replication.links",
-                        text!("plain", text = names(world, &master.chain.links)),
-                    )],
-                    ..plain_card(world, id, "chain-replication.role.master", Emphasis::Plain)
-                },
-            ),
+            Role::Master(master) => {
+                let links = text!("plain", text = names(world, &master.chain.links));
+                let card = plain_card(world, id, "chain-replication.role.master", Emphasis::Plain);
+                (&master.chain, Card { fields: vec![text_field("chain-replication.links", links)], ..card })
+            }
             Role::Server(server) => {
-                let (role, emphasis) = match (
-                    server.is_linked(id),
-                    server.chain.links.first() == Some(&id),
-                    server.chain.tail() == Some(id),
-                ) {
-                    (false, ..) => ("chain-replication.role.joins", Emphasis::Tentative),
-                    (_, true, true) => ("chain-replication.role.both", Emphasis::Strong),
-                    (_, true, _) => ("chain-replication.role.head", Emphasis::Strong),
-                    (_, _, true) => ("chain-replication.role.tail", Emphasis::Strong),
-                    _ => ("chain-replication.role.middle", Emphasis::Plain),
+                let chain = &server.chain;
+                let (role, emphasis) = match (chain.links.first() == Some(&id), chain.tail() == Some(id)) {
+                    _ if !server.is_linked(id) => ("chain-replication.role.joins", Emphasis::Tentative),
+                    (true, true) => ("chain-replication.role.both", Emphasis::Strong),
+                    (true, false) => ("chain-replication.role.head", Emphasis::Strong),
+                    (false, true) => ("chain-replication.role.tail", Emphasis::Strong),
+                    (false, false) => ("chain-replication.role.middle", Emphasis::Plain),
                 };
-                (
-                    &server.chain,
-                    Card {
-                        strip: Some(strip(&server.disk, server.acked)),
-                        fields: store_fields(&server.store),
-                        ..plain_card(world, id, role, emphasis)
-                    },
-                )
+                let (strip, fields) = (Some(strip(&server.disk, server.acked)), store_fields(&server.store));
+                (chain, Card { strip, fields, ..plain_card(world, id, role, emphasis) })
             }
         };
         Card { tone: Tone::nth(chain.epoch.into()), badge: CHAIN.of(chain.epoch.into()), ..card }
@@ -69,16 +55,13 @@ impl Render for ChainReplication {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        message.look().glyph(
-            Sign::None,
-            match message {
-                Message::Beat { .. } => Tone::Muted,
-                Message::Ack { .. } => Tone::Good,
-                Message::Updates { epoch, .. }
-                | Message::Transfer { epoch, .. }
-                | Message::Links { chain: Chain { epoch, .. }, .. } => Tone::nth((*epoch).into()),
-            },
-        )
+        let tone = match message {
+            Message::Beat { .. } => Tone::Muted,
+            Message::Ack { .. } => Tone::Good,
+            Message::Updates { epoch, .. } | Message::Transfer { epoch, .. } => Tone::nth((*epoch).into()),
+            Message::Links { chain, .. } => Tone::nth(chain.epoch.into()),
+        };
+        message.look().glyph(Sign::None, tone)
     }
 
     forward! {
@@ -89,40 +72,24 @@ impl Render for ChainReplication {
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
-        if let Message::Updates { after, updates, .. } = message {
-            (after + 1..).zip(updates).take(8).map(|(index, update)| data_field(index, update.op)).collect()
-        } else {
-            Vec::new()
-        }
+        let Message::Updates { after, updates, .. } = message else { return Vec::new() };
+        (after + 1..).zip(updates).take(8).map(|(index, update)| data_field(index, update.op)).collect()
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
-        let row = |id| {
-            Vec::from_iter(
-                world
-                    .disk(id)
-                    .map(|disk| strip(disk, world.node(id).and_then(Node::server).map_or(0, |server| server.acked))),
-            )
-        };
-        let mut board = replica_table::table(
-            "chain-replication.cells",
-            world.node_count(),
-            vec![Text::key("chain-replication.held")],
-            &row,
-        );
+        let acked = |id| world.node(id).and_then(Node::server).map_or(0, |server| server.acked);
+        let row = |id| Vec::from_iter(world.disk(id).map(|disk| strip(disk, acked(id))));
+        let columns = vec![Text::key("chain-replication.held")];
+        let mut board = replica_table::table("chain-replication.cells", world.node_count(), columns, &row);
         board.rows.remove(MASTER.index());
         Some(Board { exhibits: vec![metrics::widget(world)], ..board })
     }
 }
 
 fn strip(disk: &Disk, acked: u32) -> Strip {
-    let cell = |index: usize| Cell {
-        committed: saturating_u32(index) < acked,
-        ..Cell::new(
-            (index + 1).to_string(),
-            Tone::Client,
-            disk.history.get(index).map_or(Text::plain(""), |(update, _)| ClientOp::label(&update.op)),
-        )
+    let cell = |index: usize| {
+        let title = disk.history.get(index).map_or(Text::plain(""), |(update, _)| update.op.label());
+        Cell { committed: saturating_u32(index) < acked, ..Cell::new((index + 1).to_string(), Tone::Client, title) }
     };
     Strip::last("chain-replication.cells", (0..disk.history.len()).map(cell))
 }

@@ -1,8 +1,8 @@
 //! The decisions that explain a run.
 
-use super::ChainReplication;
 use super::node::{Chain, Update};
 use super::server::Server;
+use super::{ChainReplication, Cx};
 use crate::holdings::{holdings, replayed, with_losses};
 use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::control_nodes::{MASTER, MissedHeartbeats};
@@ -10,8 +10,6 @@ use consistory_protocol_api::blocks::kv::Op;
 use consistory_protocol_api::decisions::{Decision, Weight, first_few, joined, listed};
 use consistory_protocol_api::{ClientOp, Spec};
 use consistory_scene::{Text, text};
-
-type Cx<'a> = consistory_kernel::Cx<'a, ChainReplication>;
 
 /// A sentence names at most this many updates.
 const NAMED_MAX: usize = 3;

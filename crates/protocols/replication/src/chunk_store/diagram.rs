@@ -9,6 +9,7 @@ use consistory_protocol_api::blocks::conflict::{Contradiction, stated};
 use consistory_protocol_api::blocks::control_nodes::{MASTER, servers};
 use consistory_protocol_api::blocks::labels::{named, named_list};
 use consistory_protocol_api::blocks::why::{node_text, number};
+use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::overlay_diagram::flight_of;
 use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chip, Diagram, Fan, FanRow, Frame, Label, Stroke};
 use consistory_scene::{Text, Tone, text};
@@ -37,7 +38,8 @@ struct State<'a> {
     transfers: Vec<Transfer>,
 }
 
-pub(super) fn diagram(world: &World<ChunkStore>) -> Diagram {
+pub(super) fn diagram(cx: &DiagramContext<'_, ChunkStore>) -> Diagram {
+    let world = cx.world;
     let state = State { world, target: world.config().target_replicas(), transfers: transfers(world) };
 
     let config = world.config();
@@ -227,9 +229,7 @@ pub(super) fn message_label(world: &World<ChunkStore>, message: &Message) -> Tex
             };
             report.with("count", number(held.iter().count()))
         }
-        Message::Repair { chunk, to } => {
-            text!("chunk-store.diagram.repair", chunk = number(chunk + 1), node = *to)
-        }
+        Message::Repair { chunk, to } => text!("chunk-store.diagram.repair", chunk = chunk + 1, node = to),
         Message::Chunk(chunk) => named("Chunk", chunk + 1),
         Message::Delete(chunks) => named_list("Delete", chunks.iter().map(|chunk| chunk + 1)),
     }

@@ -2,8 +2,8 @@
 //! replicas are re-replicated first (§4.3).
 
 use super::node::{ChunkSet, Message, Timer};
-use super::{ChunkStore, Config, Mutant, node, racks, why};
-use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Set, trace};
+use super::{ChunkStore, Config, Cx, Mutant, node, racks, why};
+use consistory_kernel::{Event, Fact, Map, MarkKind, ProcessId, Set, trace};
 use consistory_protocol_api::blocks::control_nodes::{MissedHeartbeats, servers};
 use consistory_protocol_api::blocks::numbers::saturating_u32;
 use consistory_protocol_api::decisions::{Decision, Weight, because};
@@ -19,7 +19,7 @@ pub(super) struct Repair {
 }
 
 #[derive(Clone, Debug, Hash)]
-pub(super) struct Master {
+pub(crate) struct Master {
     /// Each server's last report. Empty for a dead server.
     reports: Vec<ChunkSet>,
     /// The servers that store each chunk: the inverse of `reports`.
@@ -33,7 +33,7 @@ pub(super) struct Master {
 }
 
 impl Master {
-    pub(super) fn start(cx: &mut Cx<'_, ChunkStore>) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>) -> Self {
         cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
         let config = cx.config();
         let mut master = Self {
@@ -56,17 +56,15 @@ impl Master {
         master
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, ChunkStore>, event: Event<ChunkStore>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<ChunkStore>) {
         if let Event::Message { from, message: Message::Report(held) } = event {
             trace!(cx, "on-heartbeat", from);
+            let reported = &self.reports[from.index()];
+            let is_needed = |chunk: &u32| self.holders[*chunk as usize].len() <= cx.config().copies as usize;
             if self.silence.is_dead(from) {
                 because(cx, || why::returns(self, from, &held));
-            } else if held.is_empty()
-                && self.reports[from.index()]
-                    .iter()
-                    .any(|chunk| self.holders[*chunk as usize].len() <= cx.config().copies as usize)
-            {
-                because(cx, || why::writes_off(self, from, &self.reports[from.index()]));
+            } else if held.is_empty() && reported.iter().any(is_needed) {
+                because(cx, || why::writes_off(self, from, reported));
             }
             self.silence.reset(from);
             let before = self.repairs.len();
@@ -84,11 +82,8 @@ impl Master {
         for dead in self.silence.tick() {
             trace!(cx, "dead", dead);
             because(cx, || why::writes_off(self, dead, &self.reports[dead.index()]));
-            cx.mark(
-                MarkKind::Milestone,
-                "chunk-store.misses",
-                &[("server", Fact::Process(dead)), ("count", Fact::count(self.reports[dead.index()].len()))],
-            );
+            let count = ("count", Fact::count(self.reports[dead.index()].len()));
+            cx.mark(MarkKind::Milestone, "chunk-store.misses", &[("server", Fact::Process(dead)), count]);
             self.apply_report(cx.config(), dead, ChunkSet::default());
         }
         let is_idle = self.repairs.is_empty();
@@ -124,7 +119,7 @@ impl Master {
 
     /// Schedules re-replications. A server sends at most one chunk at a time, and receives at most one. Only the first
     /// is explained with the given weight.
-    fn repair(&mut self, cx: &mut Cx<'_, ChunkStore>, mut weight: Weight) {
+    fn repair(&mut self, cx: &mut Cx<'_>, mut weight: Weight) {
         trace!(cx, "repair");
         let config = cx.config().clone();
         let mut busy = vec![(false, false); cx.node_count().into()];
@@ -140,11 +135,8 @@ impl Master {
             }
             let holders = &self.holders[*chunk as usize];
             trace!(cx, "find-source", chunk + 1, holders.len());
-            let Some(from) =
-                holders.iter().copied().find(|id| !busy[id.index()].0).filter(|_| !self.repairs.contains_key(chunk))
-            else {
-                continue;
-            };
+            let source = holders.iter().copied().find(|id| !busy[id.index()].0);
+            let Some(from) = source.filter(|_| !self.repairs.contains_key(chunk)) else { continue };
             let free = servers(cx.node_count()).filter(|id| !self.silence.is_dead(*id) && !holders.contains(id));
             let best = free.min_by_key(|id| {
                 (racks::placement_penalty(&config, holders, *id), busy[id.index()].1, self.reports[id.index()].len())
@@ -152,14 +144,8 @@ impl Master {
             trace!(cx, "find-target", best);
             let Some(to) = best.filter(|id| !busy[id.index()].1) else { continue };
             (busy[from.index()].0, busy[to.index()].1) = (true, true);
-            self.repairs.insert(
-                *chunk,
-                Repair {
-                    from,
-                    to,
-                    ticks_left: config.copy_time() / config.heartbeat + u64::from(MissedHeartbeats::LIMIT),
-                },
-            );
+            let ticks_left = config.copy_time() / config.heartbeat + u64::from(MissedHeartbeats::LIMIT);
+            self.repairs.insert(*chunk, Repair { from, to, ticks_left });
             trace!(cx, "send-repair", chunk + 1, from, to);
             because(cx, || why::repairs(&config, *chunk, holders.len(), [from, to], weight));
             weight = Weight::Cause;
@@ -167,7 +153,7 @@ impl Master {
         }
     }
 
-    fn trim(&self, cx: &mut Cx<'_, ChunkStore>) {
+    fn trim(&self, cx: &mut Cx<'_>) {
         trace!(cx, "trim");
         let (mut orders, target_replicas): (Map<ProcessId, Vec<u32>>, _) = (Map::new(), cx.config().copies);
         for (_, chunk) in self.misreplicated.iter().rev().take_while(|(count, _)| *count > target_replicas) {

@@ -14,18 +14,18 @@ mod spec;
 mod view;
 mod why;
 
-use consistory_kernel::{Cx, Event, MS, Never, Parameter, Protocol, Time, choices};
+use consistory_kernel::{Event, MS, Never, Parameter, Protocol, Time, choices};
 use consistory_protocol_api::blocks::numbers::saturating_u32;
 use consistory_protocol_api::{Parameters, mutants};
 use std::rc::Rc;
 
 consistory_protocol_api::register!(ChunkStore);
 
-/// The protocol.
+type Cx<'a> = consistory_kernel::Cx<'a, ChunkStore>;
+
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ChunkStore;
 
-/// Parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "chunk-store")]
 pub(crate) struct Config {
@@ -35,10 +35,8 @@ pub(crate) struct Config {
     /// The replication factor.
     #[parameter(fixed, number = 1..=9, default = 3)]
     copies: u32,
-    /// The number of racks.
     #[parameter(fixed, number = 1..=100, default = 3)]
     racks: u32,
-    /// The replica placement policy.
     #[parameter(fixed, choice, default = PlacementPolicy::Racks)]
     placement: PlacementPolicy,
     /// Each server's re-replication bandwidth, in MB/s.
@@ -101,11 +99,11 @@ impl Protocol for ChunkStore {
         config.initial_chunks = racks::initial_placement(config, count, seed);
     }
 
-    fn start(cx: &mut Cx<'_, Self>, disk: &Self::Durable) -> Self::Node {
+    fn start(cx: &mut Cx<'_>, disk: &Self::Durable) -> Self::Node {
         node::Node::start(cx, disk)
     }
 
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
+    fn step(cx: &mut Cx<'_>, node: &mut Self::Node, event: Event<Self>) {
         node.step(cx, event);
     }
 }

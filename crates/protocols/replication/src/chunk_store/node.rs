@@ -1,9 +1,9 @@
 //! The master and chunkserver roles, and the messages.
 
-use super::ChunkStore;
 use super::master::Master;
 use super::server::Server;
-use consistory_kernel::{Cx, Event, Meter, ProcessId, Set};
+use super::{ChunkStore, Cx};
+use consistory_kernel::{Event, Meter, ProcessId, Set};
 use consistory_protocol_api::Message;
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use std::rc::Rc;
@@ -36,7 +36,6 @@ impl Message {
     }
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     Tick,
@@ -52,37 +51,30 @@ pub(super) fn changes(old: &ChunkSet, new: &ChunkSet) -> Vec<(u32, bool)> {
     gone.chain(new.iter().filter(|chunk| !old.contains(chunk)).map(|chunk| (*chunk, true))).collect()
 }
 
+/// A running node.
 #[derive(Clone, Debug, Hash)]
-pub(super) enum Role {
+pub(crate) enum Node {
     Master(Master),
     Server(Server),
 }
 
-/// A running node.
-#[derive(Clone, Debug, Hash)]
-pub(crate) struct Node {
-    pub(super) role: Role,
-}
-
 impl Node {
-    pub(super) fn start(cx: &mut Cx<'_, ChunkStore>, disk: &ChunkSet) -> Self {
-        let role =
-            if cx.me() == MASTER { Role::Master(Master::start(cx)) } else { Role::Server(Server::start(cx, disk)) };
-        Self { role }
+    pub(super) fn start(cx: &mut Cx<'_>, disk: &ChunkSet) -> Self {
+        if cx.me() == MASTER { Self::Master(Master::start(cx)) } else { Self::Server(Server::start(cx, disk)) }
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, ChunkStore>, event: Event<ChunkStore>) {
-        match &mut self.role {
-            Role::Master(master) => master.step(cx, event),
-            Role::Server(server) => server.step(cx, event),
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<ChunkStore>) {
+        match self {
+            Self::Master(master) => master.step(cx, event),
+            Self::Server(server) => server.step(cx, event),
         }
     }
 
     pub(super) fn master(&self) -> Option<&Master> {
-        if let Role::Master(master) = &self.role { Some(master) } else { None }
+        if let Self::Master(master) = self { Some(master) } else { None }
     }
 
     pub(super) fn server(&self) -> Option<&Server> {
-        if let Role::Server(server) = &self.role { Some(server) } else { None }
+        if let Self::Server(server) = self { Some(server) } else { None }
     }
 }

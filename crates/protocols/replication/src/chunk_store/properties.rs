@@ -45,10 +45,8 @@ impl Observer<ChunkStore> for Monitor {
         }
         let (target_replicas, is_up) = (world.config.target_replicas(), world.node().is_some());
         let is_under_replicated = |[stored, served]: [u32; 2]| u32::from(stored > 0 && served < target_replicas);
-        for (side, new) in [Rc::clone(world.disk()), if is_up { Rc::clone(world.disk()) } else { ChunkSet::default() }]
-            .into_iter()
-            .enumerate()
-        {
+        let served = if is_up { Rc::clone(world.disk()) } else { ChunkSet::default() };
+        for (side, new) in [Rc::clone(world.disk()), served].into_iter().enumerate() {
             for (chunk, has) in node::changes(&self.servers[me.index()][side], &new) {
                 let count = &mut self.counts[chunk as usize];
                 let before = *count;

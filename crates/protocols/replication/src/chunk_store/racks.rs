@@ -25,15 +25,9 @@ pub(super) fn placement_penalty(config: &Config, holders: &[ProcessId], server: 
 /// The first replicas in that order are never deleted, however stale the master's information is.
 pub(super) fn excess_replica(config: &Config, chunk: u32, holders: &[ProcessId]) -> Option<ProcessId> {
     let rank = |id: ProcessId| hash_of(0, chunk.into(), id.0.into());
-    holders.iter().copied().max_by_key(|id| {
-        (
-            holders
-                .iter()
-                .filter(|other| rack(config, **other) == rack(config, *id) && rank(**other) < rank(*id))
-                .count(),
-            rank(*id),
-        )
-    })
+    let precedes = |one: ProcessId, other| rack(config, one) == rack(config, other) && rank(one) < rank(other);
+    let rank_in_rack = |id| holders.iter().filter(|other| precedes(**other, id)).count();
+    holders.iter().copied().max_by_key(|id| (rank_in_rack(*id), rank(*id)))
 }
 
 /// Returns the initial chunks of each node.
@@ -42,11 +36,10 @@ pub(super) fn initial_placement(config: &Config, count: u16, seed: u64) -> Rc<[C
     for chunk in 0..config.chunks {
         let mut holders = Vec::new();
         for _ in 0..config.copies {
-            holders.extend(
-                servers(count).filter(|id| !holders.contains(id)).min_by_key(|id| {
-                    (placement_penalty(config, &holders, *id), hash_of(seed, chunk.into(), id.0.into()))
-                }),
-            );
+            let cost =
+                |id: &ProcessId| (placement_penalty(config, &holders, *id), hash_of(seed, chunk.into(), id.0.into()));
+            let best = servers(count).filter(|id| !holders.contains(id)).min_by_key(cost);
+            holders.extend(best);
         }
         for holder in holders {
             initial_chunks[holder.index()].insert(chunk);

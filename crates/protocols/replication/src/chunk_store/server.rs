@@ -1,21 +1,21 @@
 //! A chunkserver: reports its chunks to the master, and copies one chunk at a time.
 
-use super::ChunkStore;
 use super::node::{ChunkSet, Message, Timer};
-use consistory_kernel::{Cx, Event, Fact, ProcessId, trace};
+use super::{ChunkStore, Cx};
+use consistory_kernel::{Event, Fact, ProcessId, trace};
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Hash)]
-pub(super) struct Server {
+pub(crate) struct Server {
     pub(super) held: ChunkSet,
     pub(super) sending: Option<(u32, ProcessId)>,
 }
 
 impl Server {
-    pub(super) fn start(cx: &mut Cx<'_, ChunkStore>, disk: &ChunkSet) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, disk: &ChunkSet) -> Self {
         cx.set_timer(Timer::Tick, 1..=cx.config().heartbeat);
         let held = Rc::clone(if cx.is_initial_boot() { &cx.config().initial_chunks[cx.me().index()] } else { disk });
         if cx.is_initial_boot() {
@@ -26,7 +26,7 @@ impl Server {
         Self { held, sending: None }
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, ChunkStore>, event: Event<ChunkStore>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<ChunkStore>) {
         match event {
             Event::Timer(Timer::Tick) => {
                 trace!(cx, "heartbeat");
@@ -50,11 +50,8 @@ impl Server {
             }
             Event::Message { from, message: Message::Chunk(chunk) } => {
                 trace!(cx, "on-chunk", chunk + 1, from);
-                because(cx, || {
-                    Decision::cause(text!("chunk-store.why.stores", chunk = chunk + 1, from))
-                        .uses((chunk, cx.me()))
-                        .on_card()
-                });
+                let text = || text!("chunk-store.why.stores", chunk = chunk + 1, from);
+                because(cx, || Decision::cause(text()).uses((chunk, cx.me())).on_card());
                 Rc::make_mut(&mut self.held).insert(chunk);
                 cx.note("chunk-store.stores", &[("chunk", Fact::count(chunk + 1)), ("from", Fact::Process(from))]);
                 cx.persist(Rc::clone(&self.held));
@@ -73,7 +70,7 @@ impl Server {
         }
     }
 
-    fn report(&self, cx: &mut Cx<'_, ChunkStore>) {
+    fn report(&self, cx: &mut Cx<'_>) {
         trace!(cx, "report", self.held.len());
         cx.send(MASTER, Message::Report(Rc::clone(&self.held)));
         cx.set_timer_after(Timer::Tick, cx.config().heartbeat);

@@ -1,6 +1,6 @@
 //! Renders each server's chunks, under-replicated ones last, and a count of chunks by number of replicas.
 
-use super::node::{ChunkSet, Message, Node, Role, Timer};
+use super::node::{ChunkSet, Message, Node, Timer};
 use super::{ChunkStore, diagram, racks, why};
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_protocol_api::blocks::cards::{count_badge, field, first_entries, plain_card, timer_arc};
@@ -9,12 +9,10 @@ use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::blocks::numbers::saturating_u32;
 use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::capabilities::{LargeCluster, Narration};
-use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::axes;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::Goal;
 use consistory_protocol_api::{Glyph, Render, forward, metrics, names_of};
-use consistory_scene::diagram::Diagram;
 use consistory_scene::{
     Board, Card, Cell, Curve, Emphasis, Field, NodeGlyph, NodeStyle, Sign, Strip, Text, Tone, Widget,
 };
@@ -38,47 +36,21 @@ impl Render for ChunkStore {
     };
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
-        match &node.role {
-            Role::Master(master) => Card {
-                fields: vec![field("chunk-store.repairs", master.repairs.len())],
-                ..plain_card(world, id, "chunk-store.role.master", Emphasis::Strong)
-            },
-            Role::Server(server) => {
-                let reach = |chunk: u32| world.monitor().counts[chunk as usize][1];
-                let (mut chunks, under_replicated): (Vec<u32>, Vec<u32>) =
-                    server.held.iter().partition(|chunk| reach(**chunk) >= world.config().target_replicas());
-                chunks.extend(under_replicated);
-                let cell = |chunk: u32| Cell {
-                    committed: reach(chunk) >= world.config().target_replicas(),
-                    ..Cell::new(
-                        (chunk + 1).to_string(),
-                        tone(world, reach(chunk)),
-                        count_badge("chunk-store.count", reach(chunk)),
-                    )
-                };
-                // A server does not know how many replicas its chunks have.
-                let own_cell = |chunk: &u32| {
-                    Cell::new((chunk + 1).to_string(), Tone::Neutral, count_badge("chunk-store.own_chunk", chunk + 1))
-                };
-                let strip = if world.is_node_view() {
-                    Strip::last(CELLS, server.held.iter().map(own_cell))
-                } else {
-                    Strip::last(CELLS, chunks.into_iter().map(cell))
-                };
-                let rack = racks::rack(world.config(), id);
-                Card {
-                    tone: Tone::epoch(rack.into()),
-                    badge: count_badge("chunk-store.rack", rack),
-                    strip: Some(strip),
-                    timer: timer_arc(world, id, Timer::Sent, "chunk-store.timer"),
-                    ..plain_card(
-                        world,
-                        id,
-                        if server.sending.is_some() { "chunk-store.role.copies" } else { "chunk-store.role.server" },
-                        Emphasis::Plain,
-                    )
-                }
+        let server = match node {
+            Node::Master(master) => {
+                let fields = vec![field("chunk-store.repairs", master.repairs.len())];
+                return Card { fields, ..plain_card(world, id, "chunk-store.role.master", Emphasis::Strong) };
             }
+            Node::Server(server) => server,
+        };
+        let rack = racks::rack(world.config(), id);
+        let role = if server.sending.is_some() { "chunk-store.role.copies" } else { "chunk-store.role.server" };
+        Card {
+            tone: Tone::epoch(rack.into()),
+            badge: count_badge("chunk-store.rack", rack),
+            strip: Some(strip(world, &server.held)),
+            timer: timer_arc(world, id, Timer::Sent, "chunk-store.timer"),
+            ..plain_card(world, id, role, Emphasis::Plain)
         }
     }
 
@@ -90,10 +62,7 @@ impl Render for ChunkStore {
     }
 
     fn stored(disk: &ChunkSet) -> Option<Strip> {
-        Some(Strip::set(
-            CELLS,
-            disk.iter().map(|chunk| Cell::new((chunk + 1).to_string(), Tone::Muted, Text::key("chunk-store.stored"))),
-        ))
+        Some(Strip::set(CELLS, disk.iter().map(|chunk| cell(*chunk, Tone::Muted, Text::key("chunk-store.stored")))))
     }
 
     fn glyph(message: &Message) -> Glyph {
@@ -105,14 +74,11 @@ impl Render for ChunkStore {
         message.look().glyph(Sign::None, tone)
     }
 
-    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
-        Some(diagram::diagram(cx.world))
-    }
-
     forward! {
-        message_label => diagram::message_label,
-        violation => diagram::violation,
-    }
+    diagram => diagram::diagram,
+            message_label => diagram::message_label,
+            violation => diagram::violation,
+        }
 
     fn message_fields(message: &Message) -> Vec<Field> {
         let chunks = match message {
@@ -133,44 +99,45 @@ impl Render for ChunkStore {
         let sources = if config.repairs == 0 { sources } else { sources.min(config.repairs) };
         let noticed = time + u64::from(control_nodes::MissedHeartbeats::LIMIT) * config.heartbeat;
         if peak > 0 && sources > 0 {
-            curve.theory = vec![
-                (time, peak),
-                (noticed, peak),
-                (noticed + u64::from(peak.div_ceil(sources)) * config.copy_time(), 0),
-            ];
+            let repaired = noticed + u64::from(peak.div_ceil(sources)) * config.copy_time();
+            curve.theory = vec![(time, peak), (noticed, peak), (repaired, 0)];
         }
         Some(curve)
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
-        let counts = &world.monitor().counts;
-        let with = |served: u32| Field {
-            name: count_badge("chunk-store.says.with", served),
-            value: axes::count(
-                counts.iter().filter(|count| count[1].min(world.config().target_replicas()) == served).count() as u64,
-            ),
+        let target = world.config().target_replicas();
+        let with = |served: u32| {
+            let chunks = world.monitor().counts.iter().filter(|count| count[1].min(target) == served);
+            Field { name: count_badge("chunk-store.says.with", served), value: axes::count(chunks.count() as u64) }
         };
-        let offer = alive(world)
-            .filter(|(id, _)| *id != MASTER)
-            .last()
-            .map(|(id, _)| ("chunk-store.says.destroy", format!("crash {} lose-disk", names_of(world).name(id))));
-        Some(metrics::board(
-            "chunk-store.says.board",
-            vec![
-                Widget::Offers(Vec::from_iter(offer)),
-                Widget::Figures((0..=world.config().target_replicas()).rev().map(with).collect()),
-                metrics::widget(world),
-            ],
-        ))
+        let last = alive(world).map(|(id, _)| id).filter(|id| *id != MASTER).last();
+        let offer =
+            last.map(|id| ("chunk-store.says.destroy", format!("crash {} lose-disk", names_of(world).name(id))));
+        let figures = Widget::Figures((0..=target).rev().map(with).collect());
+        let widgets = vec![Widget::Offers(Vec::from_iter(offer)), figures, metrics::widget(world)];
+        Some(metrics::board("chunk-store.says.board", widgets))
     }
 }
 
-fn tone(world: &World<ChunkStore>, served: u32) -> Tone {
-    if served >= world.config().target_replicas() {
-        Tone::Neutral
-    } else if served > 1 {
-        Tone::Warning
-    } else {
-        Tone::Bad
+fn cell(chunk: u32, tone: Tone, title: Text) -> Cell {
+    Cell::new((chunk + 1).to_string(), tone, title)
+}
+
+fn strip(world: &World<ChunkStore>, held: &ChunkSet) -> Strip {
+    if world.is_node_view() {
+        // A server does not know how many replicas its chunks have.
+        let own_cell = |chunk: &u32| cell(*chunk, Tone::Neutral, count_badge("chunk-store.own_chunk", chunk + 1));
+        return Strip::last(CELLS, held.iter().map(own_cell));
     }
+    let served = |chunk: u32| world.monitor().counts[chunk as usize][1];
+    let is_replicated = |chunk: u32| served(chunk) >= world.config().target_replicas();
+    let (mut chunks, under_replicated): (Vec<u32>, Vec<u32>) = held.iter().partition(|chunk| is_replicated(**chunk));
+    chunks.extend(under_replicated);
+    let counted_cell = |chunk: u32| {
+        let alarm = if served(chunk) > 1 { Tone::Warning } else { Tone::Bad };
+        let tone = if is_replicated(chunk) { Tone::Neutral } else { alarm };
+        Cell { committed: is_replicated(chunk), ..cell(chunk, tone, count_badge("chunk-store.count", served(chunk))) }
+    };
+    Strip::last(CELLS, chunks.into_iter().map(counted_cell))
 }

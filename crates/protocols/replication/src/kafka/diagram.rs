@@ -1,20 +1,21 @@
 //! Kafka's diagram: the brokers' logs, aligned by offset, with the high watermark and the in-sync replicas (ISR). This
 //! module also builds the alerts that explain violations.
 
+use super::broker::Broker;
 use super::log::Record;
 use super::message::{Fetched, Message};
 use super::spec::{broker, leader};
 use super::view::{self, EPOCH, record_text};
-use super::{Kafka, Timer, properties, state};
+use super::{Acks, Kafka, Mutant, Timer, properties};
 use consistory_kernel::{MS, ProcessId, Time, Violation, World};
 use consistory_protocol_api::blocks::conflict::{Contradiction, worded};
 use consistory_protocol_api::blocks::control_nodes::servers;
 use consistory_protocol_api::blocks::log_diagram::{self, LogSource, entry_key};
 use consistory_protocol_api::blocks::log_evidence;
-use consistory_protocol_api::blocks::why::number;
+use consistory_protocol_api::blocks::why::{has_mutant, names, node_text, number};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_scene::diagram::{Alert, Boundary, Bracket, Diagram, DrawnEntry, Remark};
-use consistory_scene::{Arg, LogContent, Text, Tone, text};
+use consistory_scene::{LogContent, Text, Tone, text};
 
 /// Tells the shared log diagram how to read the brokers' logs.
 const SOURCE: LogSource<Kafka> = LogSource {
@@ -32,11 +33,11 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kafka>) -> Diagram {
     let isr = world.monitor().metadata.isr;
     let mut logs = SOURCE.logs(cx, servers(world.node_count()));
     for log in &mut logs.logs {
-        if !isr.contains(log.id) {
-            log.facts.push(remark_outside_isr(world, log.id));
-        } else if let Some(remark) = lag_remark(cx, log.id) {
-            log.facts.push(remark);
-        }
+        log.facts.extend(if isr.contains(log.id) {
+            lag_remark(cx, log.id)
+        } else {
+            Some(remark_outside_isr(world, log.id))
+        });
     }
     let bracket = Bracket::new(isr.nodes(), Text::key("kafka.diagram.isr"), Tone::Neutral);
     // A caption can refer to the bracket by the synonyms in `isr_words`.
@@ -45,7 +46,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kafka>) -> Diagram {
         let boundary = Boundary::new(id, broker.replica.high_watermark, Text::key("figure.committed"));
         boundary.named(Text::key("kafka.diagram.high_watermark"))
     }));
-    let (note, tone) = state::describe(world);
+    let (note, tone) = describe(world);
     Diagram::new(logs).toned_note(note, tone)
 }
 
@@ -75,32 +76,22 @@ fn remark_outside_isr(world: &World<Kafka>, id: ProcessId) -> Remark {
 /// follower has left to catch up, or that this time has run out.
 fn lag_remark(cx: &DiagramContext<'_, Kafka>, id: ProcessId) -> Option<Remark> {
     let world = cx.world;
-    let milliseconds = |time: Time| Arg::Plain((time / MS).to_string());
     let remark = |keys: [&'static str; 2], time: Time, tone| {
-        let [full, shorter] = keys.map(|key| text!(key, time = milliseconds(time)));
+        let [full, shorter] = keys.map(|key| text!(key, time = (time / MS).to_string()));
         Remark::new(full, tone).or_shorter(shorter)
     };
     // The leader has a lag timer for each follower that still has time to catch up. `view::timer` returns that timer
     // only while the follower is behind and no response is on its way to the follower.
     if let Some(timer) = view::timer(world, id) {
-        return Some(remark(
-            ["kafka.diagram.time_left", "kafka.diagram.time_left_briefly"],
-            timer.fires_at.saturating_sub(cx.now()),
-            Tone::Neutral,
-        ));
+        let keys = ["kafka.diagram.time_left", "kafka.diagram.time_left_briefly"];
+        return Some(remark(keys, timer.fires_at.saturating_sub(cx.now()), Tone::Neutral));
     }
     let (leader, _) = leader(world).filter(|(leader, _)| *leader != id)?;
     // If the lag timer is still running here, the follower is up to date or is catching up, and needs no remark. If the
     // timer is gone, the follower's time has run out.
     let has_lag_timer = world.timers(leader).iter().any(|armed| armed.timer == Timer::Lag(id));
-    if has_lag_timer {
-        return None;
-    }
-    Some(remark(
-        ["kafka.diagram.lagged", "kafka.diagram.lagged_briefly"],
-        world.config().replica_lag_time_max,
-        Tone::Bad,
-    ))
+    let keys = ["kafka.diagram.lagged", "kafka.diagram.lagged_briefly"];
+    (!has_lag_timer).then(|| remark(keys, world.config().replica_lag_time_max, Tone::Bad))
 }
 
 fn entry(offset: u32, record: Record) -> DrawnEntry {
@@ -158,11 +149,64 @@ pub(super) fn violation(world: &World<Kafka>, violation: &Violation) -> Option<A
             worded("kafka.conflict.offset", "figure.uncommitted"),
             record_fact("kafka.conflict.read"),
         ),
-        properties::ACKNOWLEDGED_WRITES_SURVIVE => alert.between(
-            log_evidence::LACKING,
-            record_fact(log_evidence::ACKNOWLEDGED),
-            SOURCE.fact(world, id, offset),
-        ),
-        _ => alert.between(log_evidence::LACKING, record_fact(log_evidence::COMMITTED), SOURCE.fact(world, id, offset)),
+        property => {
+            let is_acknowledged = property == properties::ACKNOWLEDGED_WRITES_SURVIVE;
+            let status = if is_acknowledged { log_evidence::ACKNOWLEDGED } else { log_evidence::COMMITTED };
+            alert.between(log_evidence::LACKING, record_fact(status), SOURCE.fact(world, id, offset))
+        }
     })
+}
+
+/// Says in what state the partition is.
+fn describe(world: &World<Kafka>) -> (Text, Tone) {
+    let metadata = &world.monitor().metadata;
+    let config = world.config();
+    let Some(id) = metadata.leader else {
+        return (describe_offline(world), Tone::Bad);
+    };
+    let Some(broker) = broker(world, id).filter(|broker| broker.replica.epoch_in(metadata, id).is_some()) else {
+        return (node_text("kafka.state.down", id), Tone::Warning);
+    };
+    let offset = broker.replica.high_watermark;
+    let text = |key| node_text(key, id).with("offset", number(offset));
+    let minimum = config.minimum_isr(world.node_count());
+    if broker.replica.metadata.leader_epoch != metadata.leader_epoch {
+        (node_text("kafka.state.elected", id), Tone::Neutral)
+    } else if let Some(text) = stopped_watermark(world, id, broker) {
+        (text, Tone::Warning)
+    } else if offset < broker.replica.log().end() {
+        (text("kafka.state.waiting").with("nodes", names(world, &behind(world, broker, offset))), Tone::Neutral)
+    } else if config.acks == Acks::All && u32::from(broker.replica.metadata.isr.count()) < minimum {
+        (node_text("kafka.state.too_few", id).with("minimum", number(minimum)), Tone::Warning)
+    } else {
+        (text("kafka.state.committed"), Tone::Neutral)
+    }
+}
+
+/// Says which brokers a partition without a leader waits for.
+fn describe_offline(world: &World<Kafka>) -> Text {
+    let metadata = &world.monitor().metadata;
+    let awaited = names(world, &metadata.candidates().to_vec());
+    match metadata.eligibility.last_leader {
+        Some(id) if metadata.candidates().is_empty() => node_text("kafka.state.awaits_last_leader", id),
+        Some(_) => text!("kafka.state.awaits_eligible", nodes = awaited),
+        None => text!("kafka.state.offline", nodes = awaited),
+    }
+}
+
+/// If a leader's ISR is too small for its high watermark to advance, returns a sentence that says so.
+fn stopped_watermark(world: &World<Kafka>, id: ProcessId, broker: &Broker) -> Option<Text> {
+    broker.leader()?;
+    let metadata = &broker.replica.metadata;
+    if metadata.eligibility.allows_commits(metadata.isr) || has_mutant(world, Mutant::CommitBelowMinIsr) {
+        return None;
+    }
+    Some(node_text("kafka.state.stopped", id).with("minimum", number(metadata.eligibility.min_isr)))
+}
+
+/// Returns the followers that keep a leader's high watermark from passing an offset.
+fn behind(world: &World<Kafka>, broker: &Broker, offset: u32) -> Vec<ProcessId> {
+    let Some(leader) = broker.leader() else { return Vec::new() };
+    let awaited = leader.awaited(&broker.replica, has_mutant(world, Mutant::ShrinkAlone));
+    awaited.filter(|(_, progress)| progress.end <= Some(offset)).map(|(id, _)| *id).collect()
 }

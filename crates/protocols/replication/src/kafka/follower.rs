@@ -38,10 +38,8 @@ impl Follower {
     pub(super) fn fetch(&self, cx: &mut Cx<'_>, replica: &Replica) {
         let (offset, last_epoch) = (replica.log().end(), replica.log().last_epoch().filter(|_| self.compares_logs));
         trace!(cx, "fetch", offset, last_epoch);
-        cx.send(
-            self.leader,
-            Message::Fetch(Fetch { id: self.id, leader_epoch: replica.metadata.leader_epoch, offset, last_epoch }),
-        );
+        let fetch = Fetch { id: self.id, leader_epoch: replica.metadata.leader_epoch, offset, last_epoch };
+        cx.send(self.leader, Message::Fetch(fetch));
         cx.set_timer_after(Timer::Refetch, 2 * cx.config().replica_fetch_wait_max);
     }
 

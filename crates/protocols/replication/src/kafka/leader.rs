@@ -100,10 +100,8 @@ impl Leader {
     fn expand_isr(&mut self, cx: &mut Cx<'_>, replica: &Replica, id: ProcessId, fetch: Fetch) {
         let metadata = &replica.metadata;
         trace!(cx, "may-join");
-        if self.proposed.is_some()
-            || metadata.isr.contains(id)
-            || metadata.live_epoch(id) != Some(fetch.id.broker_epoch)
-        {
+        let is_live = metadata.live_epoch(id) == Some(fetch.id.broker_epoch);
+        if self.proposed.is_some() || metadata.isr.contains(id) || !is_live {
             return;
         }
         // A new leader's high watermark may be behind its predecessor's, but its log was not.
@@ -136,10 +134,8 @@ impl Leader {
         trace!(cx, "respond", id, records.len());
         progress.is_held = false;
         cx.cancel_timer(Timer::FetchWait(id));
-        cx.send(
-            id,
-            Message::FetchResponse(progress.id, Fetched::Records { records, high_watermark: replica.high_watermark }),
-        );
+        let fetched = Fetched::Records { records, high_watermark: replica.high_watermark };
+        cx.send(id, Message::FetchResponse(progress.id, fetched));
     }
 
     /// Does what has become possible after any event.

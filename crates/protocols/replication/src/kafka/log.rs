@@ -55,10 +55,8 @@ impl Log {
     /// Returns the end of the highest epoch up to `epoch`. If there is none, `epoch` itself ends at offset 0.
     pub(super) fn end_of_epoch(&self, epoch: u32) -> EpochEnd {
         let offset = partition_point(self.end(), |offset| self.get(offset).is_some_and(|record| record.epoch <= epoch));
-        EpochEnd {
-            epoch: offset.checked_sub(1).and_then(|last| self.get(last)).map_or(epoch, |last| last.epoch),
-            offset,
-        }
+        let last = offset.checked_sub(1).and_then(|last| self.get(last));
+        EpochEnd { epoch: last.map_or(epoch, |last| last.epoch), offset }
     }
 
     /// Returns the end of the longest prefix that two logs share.

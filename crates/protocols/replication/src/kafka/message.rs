@@ -6,7 +6,6 @@ use super::log::{EpochEnd, Record};
 use consistory_kernel::{Map, NodeSet, ProcessId};
 use consistory_protocol_api::Message;
 use consistory_protocol_api::blocks::control_nodes::servers;
-use consistory_protocol_api::blocks::numbers::saturating_u32;
 use std::rc::Rc;
 
 /// One uptime of a broker.
@@ -39,14 +38,8 @@ impl Metadata {
         let nodes = cx.node_count();
         let eligibility = Eligibility { min_isr: Eligibility::configured_min_isr(cx), ..Eligibility::default() };
         let brokers = servers(nodes).map(|id| (id, Registration::default())).collect();
-        Self {
-            version: 1,
-            brokers,
-            leader: servers(nodes).next(),
-            isr: servers(nodes).collect(),
-            eligibility,
-            ..Self::default()
-        }
+        let (leader, isr) = (servers(nodes).next(), servers(nodes).collect());
+        Self { version: 1, brokers, leader, isr, eligibility, ..Self::default() }
     }
 
     /// Returns the replicas that must have every committed record: the ISR and the ELR.
@@ -101,11 +94,12 @@ pub(crate) struct IsrChange {
 
 /// A message between nodes.
 #[derive(Clone, Debug, Hash, Message)]
-#[message(prefix = "kafka", bytes = size(self))]
+#[message(prefix = "kafka", bytes = 24)]
 pub(crate) enum Message {
     #[message(filled('F', Circle), periodic)]
     Fetch(Fetch),
     #[message(hollow('F', Circle))]
+    #[message(bytes = if let Fetched::Records { records, .. } = _1 { 16 + 32 * records.len() } else { 24 })]
     FetchResponse(FetchId, Fetched),
     #[message(filled('R', Square))]
     Register { incarnation: u32 },
@@ -113,20 +107,11 @@ pub(crate) enum Message {
     Heartbeat { broker_epoch: u32, version: u32 },
     #[message(filled('A', Diamond))]
     AlterPartition(IsrChange),
-    #[message(filled('M', Diamond))]
+    #[message(filled('M', Diamond), bytes = 24 + 12 * _0.brokers.len())]
     Metadata(Rc<Metadata>),
     /// The user's command `elect`.
     #[message(filled('E', Triangle))]
     ElectLeader(ProcessId),
-}
-
-/// Returns the size on the wire, in bytes.
-fn size(message: &Message) -> u32 {
-    match message {
-        Message::FetchResponse(_, Fetched::Records { records, .. }) => saturating_u32(16 + 32 * records.len()),
-        Message::Metadata(metadata) => saturating_u32(24 + 12 * metadata.brokers.len()),
-        _ => 24,
-    }
 }
 
 /// An error code of Kafka's protocol.

@@ -17,7 +17,6 @@ mod oracle;
 pub(crate) mod properties;
 mod requests;
 mod spec;
-mod state;
 mod view;
 mod why;
 

@@ -83,10 +83,8 @@ impl Node {
 
 /// Notes that this node rejects a request about a broker.
 pub(super) fn note_error(cx: &mut Cx<'_>, key: &'static str, broker: ProcessId, error: Error) {
-    cx.note(
-        key,
-        &[("node", Fact::Process(cx.me())), ("broker", Fact::Process(broker)), ("error", Fact::Word(error.word()))],
-    );
+    let (node, broker) = (("node", Fact::Process(cx.me())), ("broker", Fact::Process(broker)));
+    cx.note(key, &[node, broker, ("error", Fact::Word(error.word()))]);
 }
 
 /// Returns the facts of a note about this node and an offset.

@@ -65,9 +65,8 @@ impl Observer<Kafka> for Monitor {
         if self.metadata.leader.is_none() {
             report.reach(OFFLINE);
         }
-        for (id, node) in
-            observation.up().filter(|(id, _)| self.metadata.candidates().contains(*id)).collect::<Vec<_>>()
-        {
+        let candidates = self.metadata.candidates();
+        for (id, node) in observation.up().filter(|(id, _)| candidates.contains(*id)) {
             // A broker that has restarted is fenced before it can lead.
             if let Some(broker) = node.broker().filter(|broker| broker.replica.epoch_in(&self.metadata, id).is_some()) {
                 let missing = evidence(&self.committed, self.committed.common_end(broker.replica.log()));

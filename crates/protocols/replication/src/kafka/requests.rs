@@ -51,15 +51,10 @@ impl Clients {
             trace!(cx, "complete", offset);
             if u32::from(in_sync) < cx.config().minimum_isr(cx.node_count()) {
                 trace!(cx, "too-few-after");
-                because(cx, || {
-                    why::on_record(cx, replica, offset, "kafka.why.too_few.after", Decision::cause)
-                        .settling(producer, sequence)
-                });
-                cx.reply_error(
-                    producer,
-                    sequence,
-                    RequestError::fatal(Error::NotEnoughReplicasAfterAppend.word()).uncertain(),
-                );
+                let decision = || why::on_record(cx, replica, offset, "kafka.why.too_few.after", Decision::cause);
+                because(cx, || decision().settling(producer, sequence));
+                let error = RequestError::fatal(Error::NotEnoughReplicasAfterAppend.word());
+                cx.reply_error(producer, sequence, error.uncertain());
             } else {
                 trace!(cx, "acknowledge");
                 because(cx, || why::on_record(cx, replica, offset, "kafka.why.acknowledges", Decision::cause));
@@ -71,16 +66,10 @@ impl Clients {
     }
 
     pub(super) fn redirect(&self, cx: &mut Cx<'_>, leader: Option<ProcessId>) {
-        for (producer, record) in self.waiting.iter() {
-            because(cx, || {
-                Decision::cause(text!("kafka.why.resigns", offset = record.offset))
-                    .for_request(*producer, record.sequence)
-            });
-            cx.reply_error(
-                *producer,
-                record.sequence,
-                RequestError::retriable(Error::NotLeaderOrFollower.word(), leader).uncertain(),
-            );
+        for (&producer, &Produced { sequence, offset }) in self.waiting.iter() {
+            because(cx, || Decision::cause(text!("kafka.why.resigns", offset)).for_request(producer, sequence));
+            let error = RequestError::retriable(Error::NotLeaderOrFollower.word(), leader);
+            cx.reply_error(producer, sequence, error.uncertain());
         }
     }
 
@@ -144,36 +133,23 @@ impl Clients {
 impl Leader {
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_>, replica: &mut Replica, request: &Request<Kafka>) {
         let Request { client, serial, op } = *request;
-        match op {
-            Op::Write(key, value) => {
-                let record =
-                    Record { epoch: replica.metadata.leader_epoch, producer: client, sequence: serial, key, value };
-                self.clients.produce(cx, replica, record);
-            }
-            Op::Read(key) => {
-                trace!(cx, "read", client);
-                if replica.high_watermark < self.epoch_start {
-                    trace!(cx, "read-early");
-                    because(cx, || {
-                        Decision::cause(text!(
-                            "kafka.why.reads.early",
-                            offset = replica.high_watermark,
-                            start = self.epoch_start
-                        ))
-                        .for_request(client, serial)
-                    });
-                    return cx.reply_error(
-                        client,
-                        serial,
-                        RequestError::retriable(Error::OffsetNotAvailable.word(), Some(cx.me())),
-                    );
-                }
-                let value = self.clients.read(cx, replica, key);
-                because(cx, || {
-                    why::reads(replica, key, value, !cx.has_mutant(Mutant::ReadUncommitted)).for_request(client, serial)
-                });
-                cx.reply(client, serial, Response::Done(Reply::Read(value)));
-            }
+        let key = op.key();
+        if let Op::Write(_, value) = op {
+            let record =
+                Record { epoch: replica.metadata.leader_epoch, producer: client, sequence: serial, key, value };
+            return self.clients.produce(cx, replica, record);
         }
+        trace!(cx, "read", client);
+        if replica.high_watermark < self.epoch_start {
+            trace!(cx, "read-early");
+            let text = || text!("kafka.why.reads.early", offset = replica.high_watermark, start = self.epoch_start);
+            because(cx, || Decision::cause(text()).for_request(client, serial));
+            let error = RequestError::retriable(Error::OffsetNotAvailable.word(), Some(cx.me()));
+            return cx.reply_error(client, serial, error);
+        }
+        let value = self.clients.read(cx, replica, key);
+        let is_committed = !cx.has_mutant(Mutant::ReadUncommitted);
+        because(cx, || why::reads(replica, key, value, is_committed).for_request(client, serial));
+        cx.reply(client, serial, Response::Done(Reply::Read(value)));
     }
 }

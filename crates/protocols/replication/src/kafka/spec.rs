@@ -69,11 +69,8 @@ impl Spec for Kafka {
         notes.ignore_clock_jumps();
         notes.ignore_if(config.acks != Acks::All, &["enable_idempotence"], "acks");
         notes.ignore_if(config.acks != Acks::All && !config.eligible_leader_replicas, &["min_insync_replicas"], "acks");
-        notes.ignore_if(
-            node_count <= 2,
-            &["unclean_leader_election", "replica_lag_time_max", "replica_fetch_wait_max"],
-            "nodes",
-        );
+        let need_followers = &["unclean_leader_election", "replica_lag_time_max", "replica_fetch_wait_max"];
+        notes.ignore_if(node_count <= 2, need_followers, "nodes");
         if config.acks == Acks::All && config.minimum_isr(node_count) >= node_count.into() {
             notes.adjust("min_insync_replicas", "kafka.setting.too_few_brokers");
         }
@@ -90,22 +87,17 @@ impl Spec for Kafka {
     /// Supports `leader`, `leader n1`, `leaders 2`, `isr n1 n2`, `eligible n3`, `leo n1 3`, `hw n1 3` and `logs equal`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let id = |name| names_of(world).parse(0, name);
+        let replica = |name| Some(broker(world, id(name)?).map(|broker| &broker.replica));
         Some(match *words {
             ["leader"] => leader(world).is_some(),
             ["leader", name] => broker(world, id(name)?).and_then(Broker::leader).is_some(),
-            ["leaders", count] => {
-                brokers(world).filter_map(|(_, broker)| broker.leader()).count() >= count.parse().ok()?
-            }
+            ["leaders", count] => leaders(world).count() >= count.parse().ok()?,
             ["isr", _, ..] => {
                 words[1..].iter().copied().map(id).collect::<Option<NodeSet>>()? == world.monitor().metadata.isr
             }
             ["eligible", name] => world.monitor().metadata.eligibility.replicas.contains(id(name)?),
-            ["leo", name, end] => {
-                broker(world, id(name)?).map(|broker| broker.replica.log().end()) == Some(end.parse().ok()?)
-            }
-            ["hw", name, end] => {
-                broker(world, id(name)?).map(|broker| broker.replica.high_watermark) == Some(end.parse().ok()?)
-            }
+            ["leo", name, end] => replica(name)?.map(|replica| replica.log().end()) == Some(end.parse().ok()?),
+            ["hw", name, end] => replica(name)?.map(|replica| replica.high_watermark) == Some(end.parse().ok()?),
             ["logs", "equal"] => {
                 let logs = || brokers(world).map(|(_, broker)| broker.replica.log());
                 logs().zip(logs().skip(1)).all(|(one, other)| one.common_end(other) == one.end().max(other.end()))
@@ -141,9 +133,11 @@ pub(super) fn brokers(world: &World<Kafka>) -> impl Iterator<Item = (ProcessId, 
     alive(world).filter_map(|(id, node)| Some((id, node.broker()?)))
 }
 
+pub(super) fn leaders(world: &World<Kafka>) -> impl Iterator<Item = (ProcessId, &Broker)> {
+    brokers(world).filter(|(_, broker)| broker.leader().is_some())
+}
+
 /// Returns the running leader with the highest epoch.
 pub(super) fn leader(world: &World<Kafka>) -> Option<(ProcessId, &Broker)> {
-    brokers(world)
-        .filter(|(_, broker)| broker.leader().is_some())
-        .max_by_key(|(_, broker)| broker.replica.metadata.leader_epoch)
+    leaders(world).max_by_key(|(_, broker)| broker.replica.metadata.leader_epoch)
 }

@@ -4,10 +4,13 @@ use super::broker::Role;
 use super::log::{Log, Record};
 use super::message::{Fetched, Message, Metadata};
 use super::node::{Disk, Node, Timer};
-use super::spec::{broker, brokers, leader};
+use super::spec::{broker, leader, leaders};
 use super::{BROKERS_MAX, CONTROLLER, Config, Kafka, diagram, why};
 use consistory_kernel::{ProcessId, World};
-use consistory_protocol_api::blocks::cards::{arc, field, first_entries, or_dash, plain_card, sign, word_field};
+use consistory_protocol_api::blocks::cards::{
+    arc, field, first_entries, or_dash, plain_card, sign, timer_arc, word_field,
+};
+use consistory_protocol_api::blocks::command_log::entry_cell;
 use consistory_protocol_api::blocks::log_diagram::in_flight;
 use consistory_protocol_api::blocks::log_view::{self, LogView};
 use consistory_protocol_api::blocks::register::Op;
@@ -86,13 +89,9 @@ impl Render for Kafka {
                 let key = if records.is_empty() { "kafka.diagram.no_records" } else { "kafka.diagram.records" };
                 text!(key, count = number(records.len()), offset = number(*high_watermark))
             }
-            Message::FetchResponse(_, Fetched::Diverging(end)) => {
-                text!("kafka.diagram.diverging", offset = number(end.offset))
-            }
+            Message::FetchResponse(_, Fetched::Diverging(end)) => text!("kafka.diagram.diverging", offset = end.offset),
             Message::FetchResponse(_, Fetched::Error(error)) => Text::key(error.word()),
-            Message::AlterPartition(change) => {
-                text!("kafka.diagram.alter", nodes = listed(change.isr.nodes()))
-            }
+            Message::AlterPartition(change) => text!("kafka.diagram.alter", nodes = listed(change.isr.nodes())),
             Message::Metadata(metadata) if metadata.leader.is_none() => Text::key("kafka.diagram.leaderless"),
             Message::Metadata(metadata) => {
                 text!("kafka.diagram.metadata", leader = listed(metadata.leader), epoch = number(metadata.leader_epoch))
@@ -110,40 +109,31 @@ impl Render for Kafka {
                 field("kafka.field.offset", fetch.offset),
                 field("kafka.field.last_epoch", or_dash(fetch.last_epoch)),
             ],
-            Message::FetchResponse(_, Fetched::Records { records, high_watermark }) => vec![
-                field(
-                    "kafka.field.records",
-                    first_entries(records.iter().map(|record| Op::Write(record.key, record.value).text())),
-                ),
-                field("kafka.metric.high_watermark", high_watermark),
-            ],
+            Message::FetchResponse(_, Fetched::Records { records, high_watermark }) => {
+                let writes = first_entries(records.iter().map(|record| Op::Write(record.key, record.value).text()));
+                vec![field("kafka.field.records", writes), field("kafka.metric.high_watermark", high_watermark)]
+            }
             Message::FetchResponse(_, Fetched::Diverging(end)) => vec![field("kafka.field.epoch_end", end.offset)],
             Message::FetchResponse(_, Fetched::Error(error)) => vec![word_field("kafka.field.error", error.word())],
             Message::Register { incarnation } => vec![field("kafka.field.incarnation", incarnation)],
             Message::Heartbeat { broker_epoch, .. } => vec![field("kafka.field.broker_epoch", broker_epoch)],
-            Message::AlterPartition(change) => {
-                vec![
-                    field("kafka.field.isr", listed(change.isr.nodes())),
-                    field("kafka.field.partition_epoch", change.partition_epoch),
-                ]
-            }
+            Message::AlterPartition(change) => vec![
+                field("kafka.field.isr", listed(change.isr.nodes())),
+                field("kafka.field.partition_epoch", change.partition_epoch),
+            ],
             Message::Metadata(metadata) => metadata_fields(metadata),
             Message::ElectLeader(id) => vec![field("kafka.role.leader", listed([*id]))],
         }
     }
 
     fn node_fields(_: &World<Self>, _: ProcessId, node: &Node) -> Vec<Field> {
-        match node {
-            Node::Controller(controller) => metadata_fields(&controller.metadata),
-            Node::Broker(broker) => {
-                let replica = &broker.replica;
-                let own = [
-                    field("kafka.field.end", replica.log().end()),
-                    field("kafka.metric.high_watermark", replica.high_watermark),
-                ];
-                own.into_iter().chain(metadata_fields(&replica.metadata)).collect()
-            }
-        }
+        let replica = match node {
+            Node::Controller(controller) => return metadata_fields(&controller.metadata),
+            Node::Broker(broker) => &broker.replica,
+        };
+        let end = field("kafka.field.end", replica.log().end());
+        let high_watermark = field("kafka.metric.high_watermark", replica.high_watermark);
+        [end, high_watermark].into_iter().chain(metadata_fields(&replica.metadata)).collect()
     }
 
     fn matrix(world: &World<Self>) -> Option<Matrix> {
@@ -151,10 +141,8 @@ impl Render for Kafka {
         let lengths = nodes(world).filter_map(log).map(Log::end);
         let mut matrix = log_view::matrix(world, lengths, ["kafka.diagram.leo", "kafka.diagram.hw"], |id| {
             let high_watermark = broker(world, id).map(|broker| broker.replica.high_watermark);
-            (
-                log(id).map(|log| cells(log, high_watermark.unwrap_or(0))),
-                [log(id).map(Log::end), high_watermark].map(or_dash),
-            )
+            let cells = log(id).map(|log| cells(log, high_watermark.unwrap_or(0)));
+            (cells, [log(id).map(Log::end), high_watermark].map(or_dash))
         });
         matrix.first -= 1;
         matrix.rows.retain(|row| row.id != CONTROLLER);
@@ -163,8 +151,7 @@ impl Render for Kafka {
 }
 
 fn situation(world: &World<Kafka>) -> Option<Situation> {
-    let leaders = brokers(world).filter(|(_, broker)| broker.leader().is_some());
-    stale_among(leaders.map(|(id, broker)| (id, broker.replica.metadata.leader_epoch)), "step.stale_leader")
+    stale_among(leaders(world).map(|(id, broker)| (id, broker.replica.metadata.leader_epoch)), "step.stale_leader")
 }
 
 /// Returns the timer to show on a node's card. For the controller, that is the first session timeout. For a follower
@@ -179,8 +166,7 @@ pub(super) fn timer(world: &World<Kafka>, id: ProcessId) -> Option<TimerArc> {
     if !is_behind || is_receiving(world, id) {
         return None;
     }
-    let armed = world.timers(leader).iter().find(|armed| armed.timer == Timer::Lag(id))?;
-    Some(arc("kafka.timer.lag", armed))
+    timer_arc(world, leader, Timer::Lag(id), "kafka.timer.lag")
 }
 
 /// Returns whether a fetch response is on its way to a broker.
@@ -194,15 +180,13 @@ fn listed(brokers: impl IntoIterator<Item = ProcessId>) -> String {
 }
 
 fn metadata_fields(metadata: &Metadata) -> Vec<Field> {
+    let fenced = metadata.brokers.keys().copied().filter(|id| metadata.live_epoch(*id).is_none());
     let mut fields = vec![
         field("kafka.role.leader", listed(metadata.leader)),
         field("kafka.field.leader_epoch", metadata.leader_epoch),
         field("kafka.field.isr", listed(metadata.isr.nodes())),
         field("kafka.field.partition_epoch", metadata.partition_epoch),
-        field(
-            "kafka.field.fenced",
-            listed(metadata.brokers.keys().copied().filter(|id| metadata.live_epoch(*id).is_none())),
-        ),
+        field("kafka.field.fenced", listed(fenced)),
     ];
     if metadata.eligibility.is_enabled() {
         fields.push(field("kafka.field.elr", listed(metadata.eligibility.replicas.nodes())));
@@ -219,8 +203,8 @@ pub(super) fn record_text(record: Record) -> Text {
 fn cells(log: &Log, high_watermark: u32) -> LogView<impl Fn(u32) -> Cell> {
     let cell = move |position: u32| {
         let record = log.get(position - 1).expect("the view ends with the log");
-        let cell = Cell::new(record.epoch.to_string(), Tone::nth(record.epoch.into()), record_text(record));
-        Cell { index: position - 1, committed: position <= high_watermark, applied: position <= high_watermark, ..cell }
+        let cell = entry_cell(position, record.epoch, record_text(record), high_watermark, high_watermark);
+        Cell { index: position - 1, ..cell }
     };
     LogView { last: log.end(), cell }
 }

@@ -45,11 +45,8 @@ pub(super) fn appends(cx: &Cx<'_>, replica: &Replica, record: Record) -> Decisio
     };
     let awaited = if cx.config().acks == Acks::All { replica.metadata.isr.without(cx.me()) } else { NodeSet::EMPTY };
     let decision = if is_duplicate { decision.sets((offset, record)) } else { decision };
-    decision
-        .sets((RECORD, offset))
-        .for_request(record.producer, record.sequence)
-        .on_entry(offset.into())
-        .awaiting(awaited.nodes())
+    let decision = decision.sets((RECORD, offset)).for_request(record.producer, record.sequence);
+    decision.on_entry(offset.into()).awaiting(awaited.nodes())
 }
 
 /// Returns a decision of the leader about the record at an offset, and about its request.
@@ -136,10 +133,8 @@ pub(super) fn elects(key: &'static str, metadata: &Metadata, broker: ProcessId) 
 
 /// The controller finds no broker to elect. That is news only if the partition has had a `former` leader until now.
 pub(super) fn offline(cx: &Cx<'_>, metadata: &Metadata, former: Option<ProcessId>) -> Decision {
-    let awaited = metadata
-        .candidates()
-        .nodes()
-        .chain(metadata.eligibility.last_leader.filter(|_| metadata.candidates().is_empty()));
+    let candidates = metadata.candidates();
+    let awaited = candidates.nodes().chain(metadata.eligibility.last_leader.filter(|_| candidates.is_empty()));
     let key = if cx.config().unclean_leader_election { "kafka.why.offline.all" } else { "kafka.why.offline" };
     let weight = if former.is_some() { Weight::Step } else { Weight::Cause };
     Decision::new(text!(key, nodes = listed(awaited)), weight).on_card()

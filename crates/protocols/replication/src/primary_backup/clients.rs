@@ -1,17 +1,15 @@
 //! Client requests: the primary serves them, and other nodes redirect to it.
 
-use super::log::Command;
-use super::mutants::Mutant;
-use super::node::{Node, Role, number, primary_fact};
-use super::{PrimaryBackup, why};
-use consistory_kernel::{Cx, Fact, ProcessId, Request, Response, trace};
+use super::node::{Node, Role, primary_fact};
+use super::{Cx, Mutant, PrimaryBackup, why};
+use consistory_kernel::{Fact, ProcessId, Request, Response, trace};
 use consistory_protocol_api::blocks::kv::{Key, Op, Reply};
+use consistory_protocol_api::blocks::raft::log::Command;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
 
 impl Node {
-    /// Handles a client request.
-    pub(super) fn on_request(&mut self, cx: &mut Cx<'_, PrimaryBackup>, request: &Request<PrimaryBackup>) {
+    pub(super) fn on_request(&mut self, cx: &mut Cx<'_>, request: &Request<PrimaryBackup>) {
         let Request { client, serial, op } = *request;
         match op {
             Op::Read(key) => self.on_read(cx, client, serial, key),
@@ -21,7 +19,7 @@ impl Node {
 
     /// Serves a read from the store, without a log entry. The primary must know that its store has every write
     /// acknowledged in this or an earlier epoch, and that no later primary exists.
-    fn on_read(&mut self, cx: &mut Cx<'_, PrimaryBackup>, client: ProcessId, serial: u32, key: Key) {
+    fn on_read(&mut self, cx: &mut Cx<'_>, client: ProcessId, serial: u32, key: Key) {
         trace!(cx, "read", client);
         if cx.config().reads_anywhere {
             trace!(cx, "read-anywhere");
@@ -38,7 +36,7 @@ impl Node {
         if self.acknowledged < since {
             trace!(cx, "read-early");
             because(cx, || why::ships(cx, self, since, "primary-backup.why.reads.early").for_request(client, serial));
-            let facts = [("client", Fact::Process(client)), ("index", number(since))];
+            let facts = [("client", Fact::Process(client)), ("index", Fact::count(since))];
             cx.note("primary-backup.read.early", &facts);
             cx.reply(client, serial, Response::Redirect(None));
             return;
@@ -55,17 +53,17 @@ impl Node {
         self.answer_read(cx, client, serial, key);
     }
 
-    fn answer_read(&mut self, cx: &mut Cx<'_, PrimaryBackup>, client: ProcessId, serial: u32, key: Key) {
+    fn answer_read(&mut self, cx: &mut Cx<'_>, client: ProcessId, serial: u32, key: Key) {
         let value = self.store.values().find(|(held, _)| *held == key).map(|(_, value)| value.clone());
         self.reads = self.reads.wrapping_add(1);
         because(cx, || why::reads(cx, self, key).for_request(client, serial));
-        let facts = [("client", Fact::Process(client)), ("key", key.fact()), ("index", number(self.applied))];
+        let facts = [("client", Fact::Process(client)), ("key", key.fact()), ("index", Fact::count(self.applied))];
         cx.note(if self.is_primary() { "primary-backup.read" } else { "primary-backup.read.backup" }, &facts);
         cx.reply(client, serial, Response::Done(Reply::Read(value)));
     }
 
     /// Appends a write to the primary's log. The client gets its reply once enough backups have stored it.
-    fn on_write(&mut self, cx: &mut Cx<'_, PrimaryBackup>, client: ProcessId, serial: u32, op: Op) {
+    fn on_write(&mut self, cx: &mut Cx<'_>, client: ProcessId, serial: u32, op: Op) {
         trace!(cx, "write", client, serial);
         if !self.is_primary() {
             trace!(cx, "redirect-write", self.primary);
@@ -108,7 +106,7 @@ impl Node {
     }
 
     /// Redirects the client to the primary, if this node knows it.
-    fn redirect(&self, cx: &mut Cx<'_, PrimaryBackup>, client: ProcessId, serial: u32) {
+    fn redirect(&self, cx: &mut Cx<'_>, client: ProcessId, serial: u32) {
         because(cx, || why::redirects(self).for_request(client, serial));
         cx.note("primary-backup.redirected", &[("client", Fact::Process(client)), primary_fact(self.primary)]);
         cx.reply(client, serial, Response::Redirect(self.primary));

@@ -4,15 +4,15 @@
 //! A quorum is drawn as a row of [`Seats`], which fill as nodes respond. A node's `facts` are the short remarks on its
 //! card. A candidate fences a node by making the node reject the messages of earlier epochs.
 
-use super::log::{self, Command, Position};
+use super::log::{self, Position};
 use super::message::{FenceAnswer, Message, ReplicationOutcome};
-use super::mutants::Mutant;
 use super::node::Role;
 use super::view::{EPOCH, entry_title};
-use super::{PrimaryBackup, properties};
+use super::{Mutant, PrimaryBackup, properties};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::applied_log::Unhashed;
+use consistory_protocol_api::blocks::command_log::batch_label;
 use consistory_protocol_api::blocks::kv;
 use consistory_protocol_api::blocks::log_diagram::{self, LogSource, detail, pair_text};
 use consistory_protocol_api::blocks::log_evidence;
@@ -29,10 +29,7 @@ pub(super) const LEASES: &str = "leases";
 const SOURCE: LogSource<PrimaryBackup> = LogSource {
     index_word: "diagram.log.index",
     epoch_word: "diagram.log.epoch",
-    indices: |world, id| {
-        let last_index = world.disk(id).map_or(0, |disk| disk.log.last_index());
-        1..last_index + 1
-    },
+    indices: |world, id| 1..1 + world.disk(id).map_or(0, |disk| disk.log.last_index()),
     entry: |world, id, index| {
         let stored = world.disk(id)?.log.entry(index)?;
         Some(entry(index, stored).committed(world.node(id).is_some_and(|node| index <= node.acknowledged)))
@@ -101,11 +98,7 @@ fn fencing_remark(world: &World<PrimaryBackup>, id: ProcessId) -> Option<Remark>
 }
 
 fn entry(index: u32, stored: log::LogEntry) -> DrawnEntry {
-    let operation = match stored.command {
-        Command::NoOp => None,
-        Command::Client { op, .. } => Some(op.label()),
-    };
-    log_diagram::entry(index, operation, stored.epoch.round, EPOCH)
+    log_diagram::entry(index, stored.command.op().map(|op| op.label()), stored.epoch.round, EPOCH)
 }
 
 /// Says for how many backups a write waits.
@@ -134,13 +127,8 @@ fn seats(world: &World<PrimaryBackup>, logs: &Logs, log: &Log) -> Option<Seats> 
             let is_fenced = |other: &ProcessId| *other == id || has_answered(other);
             let needed = world.config().fence_quorum(world.node_count()).into();
             let label = text!("primary-backup.diagram.fenced_seats", epoch = number(node.epoch().round));
-            Some(log_diagram::seats(
-                id,
-                nodes(world).filter(is_fenced),
-                needed,
-                Tone::nth(node.epoch().round.into()),
-                label,
-            ))
+            let tone = Tone::nth(node.epoch().round.into());
+            Some(log_diagram::seats(id, nodes(world).filter(is_fenced), needed, tone, label))
         }
         Role::Primary { peers, .. } => {
             let needed = usize::from(world.config().acks_needed(world.node_count()));
@@ -237,26 +225,18 @@ fn note(world: &World<PrimaryBackup>) -> (Text, Tone) {
 pub(super) fn message_label(message: &Message) -> Text {
     let with_index = |key, index: u32| text!(key, index = number(index));
     match message {
-        Message::Replicate(shipped) => {
-            let first = shipped.previous.index as usize + 1;
-            match shipped.entries.len() {
-                0 => Text::key("primary-backup.diagram.heartbeat"),
-                1 => Text::plain(format!("Replicate {first}")),
-                count => Text::plain(format!("Replicate {first}–{}", first + count - 1)),
-            }
-        }
-        Message::Stored { outcome: ReplicationOutcome::Stored { last }, .. } => {
-            with_index("primary-backup.diagram.stored", *last)
-        }
-        Message::Stored { outcome: ReplicationOutcome::Mismatch { previous, .. }, .. } => {
-            with_index("primary-backup.diagram.mismatch", *previous)
-        }
+        Message::Replicate(shipped) => batch_label("Replicate", shipped.previous.index, shipped.entries.len())
+            .unwrap_or_else(|| Text::key("primary-backup.diagram.heartbeat")),
+        Message::Stored { outcome, .. } => match *outcome {
+            ReplicationOutcome::Stored { last } => with_index("primary-backup.diagram.stored", last),
+            ReplicationOutcome::Mismatch { previous, .. } => with_index("primary-backup.diagram.mismatch", previous),
+            ReplicationOutcome::Refused => Text::key("primary-backup.diagram.stale"),
+        },
         Message::Fence { epoch, .. } => text!("primary-backup.diagram.fence", epoch = number(epoch.round)),
-        Message::Fenced { answer: FenceAnswer::Promised { last, .. }, .. } => {
-            with_index("primary-backup.diagram.fenced", last.index)
-        }
-        Message::Stored { outcome: ReplicationOutcome::Refused, .. }
-        | Message::Fenced { answer: FenceAnswer::Refused, .. } => Text::key("primary-backup.diagram.stale"),
+        Message::Fenced { answer, .. } => match answer {
+            FenceAnswer::Promised { last, .. } => with_index("primary-backup.diagram.fenced", last.index),
+            FenceAnswer::Refused => Text::key("primary-backup.diagram.stale"),
+        },
     }
 }
 

@@ -1,19 +1,19 @@
 //! Failover: a backup suspects the primary, fences a quorum, adopts the most advanced log, and becomes primary.
 
 use super::attempts::Attempts;
-use super::log::{Command, Epoch, LogEntry, Position};
+use super::log::{Epoch, LogEntry, Position};
 use super::message::{FenceAnswer, Message};
-use super::mutants::Mutant;
-use super::node::{Node, Progress, Role, number, primary_fact};
+use super::node::{Node, Progress, Role, primary_fact};
 use super::shipping::BATCH_MAX;
-use super::{PrimaryBackup, Timer, why};
-use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, trace};
+use super::{Cx, Mutant, Timer, why};
+use consistory_kernel::{Fact, MarkKind, ProcessId, trace};
+use consistory_protocol_api::blocks::raft::log::Command;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
 
 impl Node {
     /// Becomes a candidate in a new epoch, after the failure detection timeout or on an operator's command.
-    pub(super) fn on_suspect(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
+    pub(super) fn on_suspect(&mut self, cx: &mut Cx<'_>) {
         if !self.is_backup() {
             return;
         }
@@ -24,18 +24,18 @@ impl Node {
         let suspected = primary_fact(self.primary);
         because(cx, || why::suspects(cx, self, epoch.round));
         self.set_epoch(cx, epoch, false);
-        cx.mark(MarkKind::Milestone, "primary-backup.candidate", &[("epoch", number(epoch.round)), suspected]);
+        cx.mark(MarkKind::Milestone, "primary-backup.candidate", &[("epoch", Fact::count(epoch.round)), suspected]);
         self.become_candidate(cx);
     }
 
     /// Resumes a candidacy that a crash interrupted, so that a manual failover needs only one command.
-    pub(super) fn resume_candidacy(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
-        let epoch = number(self.durable.epoch.round);
+    pub(super) fn resume_candidacy(&mut self, cx: &mut Cx<'_>) {
+        let epoch = Fact::count(self.durable.epoch.round);
         cx.mark(MarkKind::Milestone, "primary-backup.candidate.resumed", &[("epoch", epoch)]);
         self.become_candidate(cx);
     }
 
-    fn become_candidate(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
+    fn become_candidate(&mut self, cx: &mut Cx<'_>) {
         self.primary = None;
         self.role = Role::Candidate { answers: vec![None; usize::from(cx.node_count())] };
         cx.cancel_timer(Timer::Suspect);
@@ -44,7 +44,7 @@ impl Node {
 
     /// Sends a candidate's fence request to all peers, and arms the retry timer. Peers that have already responded get
     /// it too, because it stops them from becoming candidates.
-    pub(super) fn fence(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
+    pub(super) fn fence(&mut self, cx: &mut Cx<'_>) {
         if !matches!(self.role, Role::Candidate { .. }) {
             return;
         }
@@ -52,7 +52,7 @@ impl Node {
         if !cx.config().fencing {
             trace!(cx, "unfenced");
             because(cx, || why::promotes(cx, self));
-            let epoch = number(self.durable.epoch.round);
+            let epoch = Fact::count(self.durable.epoch.round);
             cx.mark(MarkKind::Leader, "primary-backup.office.unfenced", &[("epoch", epoch)]);
             self.become_primary(cx);
             return;
@@ -63,7 +63,7 @@ impl Node {
             because(cx, || why::role(self, "primary-backup.why.waits_for_lease"));
             let wait = self.promised_until - self.clock;
             cx.note("primary-backup.fence.waits", &[("until", Fact::Time(self.promised_until))]);
-            cx.set_timer(Timer::FenceRetry, wait..=wait);
+            cx.set_timer_after(Timer::FenceRetry, wait);
             return;
         }
         trace!(cx, "count-self");
@@ -77,29 +77,19 @@ impl Node {
         for peer in cx.peers() {
             cx.send(peer, Message::Fence { epoch, last, next: last.index + 1 });
         }
-        let retry = cx.config().heartbeat;
-        cx.set_timer(Timer::FenceRetry, retry..=retry);
+        cx.set_timer_after(Timer::FenceRetry, cx.config().heartbeat);
     }
 
     /// Handles a fence request: promises to reject lower epochs and returns the entries that the candidate lacks,
     /// unless this node is in a higher epoch or has granted a lease that is still valid.
-    pub(super) fn on_fence(
-        &mut self,
-        cx: &mut Cx<'_, PrimaryBackup>,
-        from: ProcessId,
-        epoch: Epoch,
-        last: Position,
-        next: u32,
-    ) {
+    pub(super) fn on_fence(&mut self, cx: &mut Cx<'_>, from: ProcessId, epoch: Epoch, last: Position, next: u32) {
         let mine = self.durable.epoch;
-        let (name, requested) = (("candidate", Fact::Process(from)), ("epoch", number(epoch.round)));
+        let (name, requested) = (("candidate", Fact::Process(from)), ("epoch", Fact::count(epoch.round)));
         trace!(cx, "on-fence", from);
         trace!(cx, "fence-epoch", epoch.round, epoch.node, mine.round, mine.node);
         if epoch < mine {
             trace!(cx, "refuse-fence");
-            because(cx, || Decision::cause(why::with_epoch(text!("primary-backup.why.refuses", from), mine)));
-            let facts = [name, requested, ("current", number(mine.round)), ("owner", Fact::Process(mine.node))];
-            cx.note("primary-backup.fence.refused", &facts);
+            self.refuse(cx, "primary-backup.fence.refused", "candidate", from, epoch);
             cx.send(from, Message::Fenced { epoch: mine, answer: FenceAnswer::Refused });
             return;
         }
@@ -119,7 +109,8 @@ impl Node {
             self.set_epoch(cx, epoch, false);
             self.primary = None;
             let own = self.durable.log.last();
-            let facts = [name, requested, ("index", number(own.index)), ("last_epoch", number(own.epoch.round))];
+            let facts =
+                [name, requested, ("index", Fact::count(own.index)), ("last_epoch", Fact::count(own.epoch.round))];
             cx.note("primary-backup.fenced", &facts);
             because(cx, || why::role(self, "primary-backup.why.fenced"));
             self.become_backup(cx, from);
@@ -140,27 +131,14 @@ impl Node {
         }
         // A more advanced log can still be shorter.
         let next = next.clamp(1, own.index.max(1));
-        FenceAnswer::Promised {
-            last: own,
-            previous: log.position(next - 1),
-            entries: log.entries_from(next, BATCH_MAX),
-        }
+        let entries = log.entries_from(next, BATCH_MAX);
+        FenceAnswer::Promised { last: own, previous: log.position(next - 1), entries }
     }
 
     /// Handles a response to a fence request: counts the promise, and adopts any entries that the candidate lacks.
-    pub(super) fn on_fenced(
-        &mut self,
-        cx: &mut Cx<'_, PrimaryBackup>,
-        from: ProcessId,
-        epoch: Epoch,
-        answer: &FenceAnswer,
-    ) {
-        let (last, previous, entries) = match answer {
-            FenceAnswer::Refused => {
-                self.on_refused(cx, from, epoch);
-                return;
-            }
-            FenceAnswer::Promised { last, previous, entries } => (*last, *previous, entries),
+    pub(super) fn on_fenced(&mut self, cx: &mut Cx<'_>, from: ProcessId, epoch: Epoch, answer: &FenceAnswer) {
+        let FenceAnswer::Promised { last, previous, ref entries } = *answer else {
+            return self.on_refused(cx, from, epoch);
         };
         trace!(cx, "on-fenced", from);
         let Role::Candidate { answers } = &mut self.role else { return };
@@ -184,13 +162,7 @@ impl Node {
 
     /// Adopts entries from a more advanced log, and returns the next index to request. Acknowledged entries are in both
     /// logs and are kept.
-    fn adopt_entries(
-        &mut self,
-        cx: &mut Cx<'_, PrimaryBackup>,
-        from: ProcessId,
-        previous: Position,
-        entries: &[LogEntry],
-    ) -> u32 {
+    fn adopt_entries(&mut self, cx: &mut Cx<'_>, from: ProcessId, previous: Position, entries: &[LogEntry]) -> u32 {
         let log = &self.durable.log;
         if log.epoch(previous.index) != Some(previous.epoch) {
             // The logs diverge earlier. Skip back over a whole epoch of this log, or to its end.
@@ -200,13 +172,13 @@ impl Node {
         self.append_entries(cx, from, previous.index, entries);
         self.apply_received();
         let last = previous.index + u32::try_from(entries.len()).unwrap_or(0);
-        cx.note("primary-backup.took_over", &[("source", Fact::Process(from)), ("index", number(last))]);
+        cx.note("primary-backup.took_over", &[("source", Fact::Process(from)), ("index", Fact::count(last))]);
         last + 1
     }
 
     /// Becomes primary once a quorum is fenced whose logs are no more advanced than this one. The quorum intersects the
     /// nodes that stored any acknowledged write, so this log has every acknowledged write.
-    fn maybe_become_primary(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
+    fn maybe_become_primary(&mut self, cx: &mut Cx<'_>) {
         let needed = if cx.has_mutant(Mutant::SkipFenceQuorum) { 1 } else { cx.config().fence_quorum(cx.node_count()) };
         let fenced = self.fence_count(cx.me());
         trace!(cx, "count-fenced");
@@ -216,7 +188,7 @@ impl Node {
         }
         trace!(cx, "promote");
         because(cx, || why::promotes(cx, self));
-        let facts = [("epoch", number(self.durable.epoch.round)), ("fenced", Fact::Number(i64::from(fenced)))];
+        let facts = [("epoch", Fact::count(self.durable.epoch.round)), ("fenced", Fact::count(fenced))];
         cx.mark(MarkKind::Leader, "primary-backup.office", &facts);
         self.become_primary(cx);
     }
@@ -232,7 +204,7 @@ impl Node {
     }
 
     /// Steps down after a peer reports a higher epoch.
-    pub(super) fn on_refused(&mut self, cx: &mut Cx<'_, PrimaryBackup>, from: ProcessId, epoch: Epoch) {
+    pub(super) fn on_refused(&mut self, cx: &mut Cx<'_>, from: ProcessId, epoch: Epoch) {
         trace!(cx, "step-down", epoch.round, epoch.node);
         if self.is_backup() || epoch <= self.durable.epoch || !cx.config().fencing {
             return;
@@ -244,10 +216,10 @@ impl Node {
     }
 
     /// Resumes as primary after a restart. The first node of a new run starts the same way.
-    pub(super) fn resume_primary(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
+    pub(super) fn resume_primary(&mut self, cx: &mut Cx<'_>) {
         let key = if self.is_fresh() { "primary-backup.office.boot" } else { "primary-backup.office.resumed" };
         because(cx, || why::resumes(cx, self));
-        cx.mark(MarkKind::Leader, key, &[("epoch", number(self.durable.epoch.round))]);
+        cx.mark(MarkKind::Leader, key, &[("epoch", Fact::count(self.durable.epoch.round))]);
         self.become_primary(cx);
     }
 
@@ -258,7 +230,7 @@ impl Node {
 
     /// Becomes primary. Existing entries may have been acknowledged earlier; they count as acknowledged again once the
     /// no-op entry that starts this term is.
-    fn become_primary(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
+    fn become_primary(&mut self, cx: &mut Cx<'_>) {
         cx.cancel_timer(Timer::Suspect);
         cx.cancel_timer(Timer::FenceRetry);
         if !self.durable.in_office {
@@ -275,7 +247,6 @@ impl Node {
         } else {
             self.append(cx, Command::NoOp);
         }
-        let heartbeat = cx.config().heartbeat;
-        cx.set_timer(Timer::Heartbeat, heartbeat..=heartbeat);
+        cx.set_timer_after(Timer::Heartbeat, cx.config().heartbeat);
     }
 }

@@ -8,12 +8,12 @@
 use super::message::Replicate;
 use super::node::{Node, Role, Write};
 use super::shipping::nth_largest;
-use super::{Config, PrimaryBackup};
-use consistory_kernel::{Cx, Fact, Storage, Time, trace};
+use super::{Config, Cx};
+use consistory_kernel::{Fact, Time, trace};
 
 impl Node {
     /// Grants the lease that the primary requests. Returns its expiry on the primary's clock, or 0 if none is granted.
-    pub(super) fn grant_lease(&mut self, cx: &mut Cx<'_, PrimaryBackup>, shipped: &Replicate) -> Time {
+    pub(super) fn grant_lease(&mut self, cx: &mut Cx<'_>, shipped: &Replicate) -> Time {
         if shipped.lease == 0 || !cx.config().fencing {
             return 0;
         }
@@ -29,10 +29,8 @@ impl Node {
     }
 
     /// Persists the lease length that this node must wait out after a restart, before this step sends anything.
-    pub(super) fn persist_lease(&mut self, cx: &mut Cx<'_, PrimaryBackup>, lease: Time) {
-        let write = Write::Lease(lease);
-        self.durable.write(&write);
-        cx.persist(write);
+    pub(super) fn persist_lease(&mut self, cx: &mut Cx<'_>, lease: Time) {
+        cx.apply_and_persist(&mut self.durable, Write::Lease(lease));
     }
 
     /// Returns whether a lease that this node granted still prevents it from being fenced.
@@ -51,13 +49,13 @@ impl Node {
     }
 
     /// Returns the expiry of the lease as the value of a marker, or `None` if the primary needs no lease.
-    pub(super) fn lease_end(&self, cx: &Cx<'_, PrimaryBackup>) -> Option<Fact> {
+    pub(super) fn lease_end(&self, cx: &Cx<'_>) -> Option<Fact> {
         let config = cx.config();
         self.lease_until(config).filter(|until| config.lease_length() > 0 && *until < Time::MAX).map(Fact::Time)
     }
 
     /// Returns whether a primary may reply from local state: it holds a valid lease, or leases are disabled.
-    pub(super) fn has_lease(&self, cx: &Cx<'_, PrimaryBackup>) -> bool {
+    pub(super) fn has_lease(&self, cx: &Cx<'_>) -> bool {
         cx.config().lease_length() == 0 || self.lease_until(cx.config()).is_some_and(|until| self.clock < until)
     }
 }

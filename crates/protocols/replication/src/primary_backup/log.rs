@@ -2,6 +2,7 @@
 
 use consistory_kernel::{Chunks, Digest, ProcessId};
 use consistory_protocol_api::blocks::kv::Op;
+use consistory_protocol_api::blocks::raft::log::Command;
 use core::hash::Hash;
 
 /// A primary's term. Epochs are ordered by round and then by node, so no two candidates claim the same one.
@@ -36,28 +37,12 @@ pub(crate) struct Position {
     pub index: u32,
 }
 
-/// One log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct LogEntry {
     /// The epoch whose primary appended it.
     pub epoch: Epoch,
-    /// The command for the state machine.
+    /// A new primary starts with a no-op. Acknowledging that acknowledges all earlier entries.
     pub command: Command,
-}
-
-/// A command for the state machine.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Command {
-    /// The entry with which a new primary starts. Acknowledging it acknowledges all earlier entries.
-    NoOp,
-    /// A client operation, with the id that makes it apply exactly once.
-    Client {
-        client: ProcessId,
-        /// The client's sequence number for the operation.
-        serial: u32,
-        /// The operation.
-        op: Op,
-    },
 }
 
 #[derive(Clone, Copy, Debug, Hash)]
@@ -66,7 +51,6 @@ struct Slot {
     chain: u64,
 }
 
-/// The log.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Log {
     slots: Chunks<Slot>,
@@ -114,6 +98,11 @@ impl Log {
         self.slots.get(index.checked_sub(1)? as usize).map(|slot| slot.entry)
     }
 
+    /// Returns the operation of the entry at `index`, or `None` for a no-op and past the end.
+    pub(crate) fn op(&self, index: u32) -> Option<Op> {
+        self.entry(index)?.command.op()
+    }
+
     /// Returns a digest of the entries up to `index`, or 0 at index 0 and past the end. Equal digests mean equal
     /// prefixes.
     pub(crate) fn prefix_digest(&self, index: u32) -> u64 {
@@ -144,8 +133,7 @@ impl Log {
 
     /// Returns whether the entry at `index` is the client's operation with this sequence number.
     pub(crate) fn holds_request(&self, index: u32, client: ProcessId, serial: u32) -> bool {
-        let held = self.entry(index).map(|entry| entry.command);
-        matches!(held, Some(Command::Client { client: id, serial: number, .. }) if id == client && number == serial)
+        self.entry(index).is_some_and(|entry| entry.command.is_request(client, serial))
     }
 }
 

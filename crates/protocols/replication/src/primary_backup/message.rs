@@ -8,15 +8,17 @@ use consistory_protocol_api::message_style::MessageStyle;
 use consistory_scene::Shape;
 
 /// A message between nodes.
+///
+/// Sizes on the wire, in bytes: 20 for the frame, 4 per number, 8 per time or epoch, and 28 per entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
-#[message(prefix = "primary-backup", bytes = self.size(), extra_style = HEARTBEAT)]
+#[message(prefix = "primary-backup", extra_style = HEARTBEAT)]
 #[message(fingerprint = Self::fingerprint_attempt)]
 pub(crate) enum Message {
     /// Ships part of the primary's log. Without entries it is a heartbeat.
-    #[message(filled('R', Circle), periodic = _0.entries.is_empty())]
+    #[message(filled('R', Circle), bytes = 60 + 28 * _0.entries.len(), periodic = _0.entries.is_empty())]
     Replicate(Replicate),
     /// A backup's response to `Replicate`.
-    #[message(hollow('R', Circle), name = "ReplicateAck", alias = "Stored")]
+    #[message(hollow('R', Circle), name = "ReplicateAck", alias = "Stored", bytes = 53)]
     Stored {
         /// The epoch of the request or, in a rejection, the sender's higher epoch.
         epoch: Epoch,
@@ -28,7 +30,7 @@ pub(crate) enum Message {
         attempt: Attempt,
     },
     /// A candidate asks the receiver to reject all lower epochs, and to send the entries that the candidate lacks.
-    #[message(filled('F', Square))]
+    #[message(filled('F', Square), bytes = 44)]
     Fence {
         /// The candidate's epoch.
         epoch: Epoch,
@@ -39,6 +41,7 @@ pub(crate) enum Message {
     },
     /// The response to `Fence`.
     #[message(hollow('F', Square), name = "FenceAck", alias = "Fenced")]
+    #[message(bytes = if let FenceAnswer::Promised { entries, .. } = answer { 53 + 28 * entries.len() } else { 29 })]
     Fenced {
         /// The epoch of the request or, in a rejection, the sender's higher epoch.
         epoch: Epoch,
@@ -107,11 +110,6 @@ pub(crate) enum FenceAnswer {
     Refused,
 }
 
-/// Returns the size of the entries on the wire, in bytes.
-fn bytes(entries: &[LogEntry]) -> u32 {
-    28 * u32::try_from(entries.len()).unwrap_or(u32::MAX / 28)
-}
-
 impl Message {
     /// Adds the message's [`Attempt`], which `Hash` skips.
     fn fingerprint_attempt(&self, fingerprint: &mut Fingerprint) {
@@ -127,17 +125,6 @@ impl Message {
         match self {
             Self::Replicate(shipped) => shipped.epoch,
             Self::Stored { epoch, .. } | Self::Fence { epoch, .. } | Self::Fenced { epoch, .. } => *epoch,
-        }
-    }
-
-    /// Returns the size on the wire in bytes: 20 for the frame, 4 per number, 8 per time or epoch, and 28 per entry.
-    pub(crate) fn size(&self) -> u32 {
-        match self {
-            Self::Replicate(shipped) => 60 + bytes(&shipped.entries),
-            Self::Stored { .. } => 53,
-            Self::Fence { .. } => 44,
-            Self::Fenced { answer: FenceAnswer::Promised { entries, .. }, .. } => 53 + bytes(entries),
-            Self::Fenced { answer: FenceAnswer::Refused, .. } => 29,
         }
     }
 }

@@ -9,7 +9,7 @@
 //! - [`log`] and [`message`] define the log and the messages.
 //! - [`node`] holds the state and dispatches events to `clients` (requests), `shipping` (replication), `failover`
 //!   (failure detection, fencing and promotion) and `lease`.
-//! - [`properties`] checks a run, and [`mutants`] disables rules.
+//! - [`properties`] checks a run, and [`Mutant`] disables rules.
 //! - `why` explains, `view` renders, and `spec` describes the protocol to the registry.
 //!
 //! Reconfiguration and snapshots are not implemented.
@@ -21,7 +21,6 @@ mod failover;
 mod lease;
 pub(crate) mod log;
 pub(crate) mod message;
-pub(crate) mod mutants;
 pub(crate) mod node;
 mod oracle;
 pub(crate) mod properties;
@@ -32,21 +31,22 @@ mod tests;
 mod view;
 mod why;
 
-use consistory_kernel::{Choice, Cx, Event, Fingerprint, MS, Parameter, ParameterKind, Protocol, Time};
-use consistory_protocol_api::Parameters;
+use consistory_kernel::{Choice, Event, Fingerprint, MS, Parameter, ParameterKind, Protocol, Time};
 use consistory_protocol_api::blocks::kv;
+use consistory_protocol_api::{Parameters, mutants};
 use message::Message;
-use mutants::Mutant;
 use node::{Durable, Node};
 use properties::Monitor;
 
 consistory_protocol_api::register!(PrimaryBackup);
 
-/// The protocol.
+type Cx<'a> = consistory_kernel::Cx<'a, PrimaryBackup>;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct PrimaryBackup;
 
-/// The parameters, identical on every node.
+/// The parameters, identical on every node. The defaults are semi-synchronous replication with fencing, automatic
+/// failover and a lease, so acknowledged writes survive the loss of one node, and reads are fresh.
 #[derive(Clone, Debug, PartialEq, Eq, Parameters)]
 #[parameters(prefix = "primary-backup")]
 pub(crate) struct Config {
@@ -76,12 +76,6 @@ pub(crate) struct Config {
 }
 
 impl Config {
-    /// Returns semi-synchronous replication with fencing, automatic failover and a lease. Acknowledged writes survive
-    /// the loss of one node, and reads are fresh.
-    pub(crate) fn semi_synchronous() -> Self {
-        Self::default()
-    }
-
     /// Returns how many backups must store a write before it is acknowledged, in a cluster of `nodes` nodes.
     pub(crate) fn acks_needed(&self, nodes: u16) -> u16 {
         u16::try_from(self.acks).unwrap_or(u16::MAX).min(nodes.saturating_sub(1))
@@ -105,7 +99,6 @@ impl Config {
     }
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     /// A backup's failure detection timeout.
@@ -134,6 +127,25 @@ const FAILOVER: &[Choice] = &[
     Choice::new("automatic", "primary-backup.failover.automatic"),
 ];
 
+mutants! { "primary-backup.mutant." {
+    /// The primary acknowledges a write before any backup has stored it.
+    AcknowledgeEarly = "acknowledge-early" breaks "acknowledged-writes-survive",
+    /// A candidate becomes primary without fencing any other node.
+    SkipFenceQuorum = "skip-fence-quorum" breaks "acknowledged-writes-survive",
+    /// A candidate keeps its own log although a fenced node has a more advanced one.
+    IgnoreLongerLog = "ignore-longer-log" breaks "acknowledged-writes-survive",
+    /// A backup accepts entries from a primary with a stale epoch.
+    AcceptOldEpoch = "accept-old-epoch" breaks "acknowledged-writes-survive",
+    /// A candidate's epoch does not include its node id.
+    ReuseEpoch = "reuse-epoch" breaks "one-primary-per-epoch",
+    /// A backup appends entries without checking the preceding entry.
+    NoConsistencyCheck = "no-consistency-check" breaks "prefix",
+    /// The primary serves reads after its lease has expired.
+    IgnoreLease = "ignore-lease" breaks "fresh-reads",
+    /// A primary counts responses that backups sent in an earlier epoch.
+    CountOldResponses = "count-old-responses" breaks "acknowledged-writes-survive",
+} }
+
 impl Protocol for PrimaryBackup {
     type Config = Config;
     type Node = Node;
@@ -146,11 +158,11 @@ impl Protocol for PrimaryBackup {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
+    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
 
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
+    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
         node.step(cx, event);
     }
 
@@ -160,10 +172,8 @@ impl Protocol for PrimaryBackup {
 
     fn fingerprint_node(node: &Self::Node, fingerprint: &mut Fingerprint) {
         fingerprint.add(node);
-        if let node::Role::Primary { peers, .. } = &node.role {
-            for peer in peers {
-                peer.attempts.fingerprint(fingerprint);
-            }
+        for peer in node.peers() {
+            peer.attempts.fingerprint(fingerprint);
         }
     }
 }

@@ -1,11 +1,12 @@
 //! A node's state and event dispatch.
 
 use super::attempts::Attempts;
-use super::log::{Command, Epoch, Log, LogEntry, Position};
+use super::log::{Epoch, Log, LogEntry, Position};
 use super::message::Message;
-use super::{Directive, PrimaryBackup, Timer, why};
-use consistory_kernel::{Cx, Event, Fact, MS, MarkKind, ProcessId, Storage, Time, trace};
+use super::{Cx, Directive, PrimaryBackup, Timer, why};
+use consistory_kernel::{Event, Fact, MS, MarkKind, ProcessId, Storage, Time, trace};
 use consistory_protocol_api::blocks::kv::Store;
+use consistory_protocol_api::blocks::raft::log::Command;
 use consistory_protocol_api::decisions::because;
 use core::hash::{Hash, Hasher};
 
@@ -60,7 +61,6 @@ pub(crate) enum LogWrite {
         /// Whether the epoch's node has become primary.
         in_office: bool,
     },
-    /// Appends an entry.
     Append(LogEntry),
     /// Removes an entry and all that follow it.
     Truncate {
@@ -75,7 +75,9 @@ impl Storage for Durable {
 
     fn write(&mut self, write: &Write) {
         match *write {
-            Write::Log(write) => self.write_log(write),
+            Write::Log(LogWrite::Epoch { epoch, in_office }) => (self.epoch, self.in_office) = (epoch, in_office),
+            Write::Log(LogWrite::Append(entry)) => self.log.append(entry),
+            Write::Log(LogWrite::Truncate { from }) => self.log.truncate_from(from),
             Write::Lease(time) => self.lease = Some(time),
         }
     }
@@ -86,19 +88,6 @@ impl Storage for Durable {
             let epoch = Epoch { round: *round, node: ProcessId(0) };
             self.log.append(LogEntry { epoch, command: Command::NoOp });
             self.epoch = self.epoch.max(epoch);
-        }
-    }
-}
-
-impl Durable {
-    fn write_log(&mut self, write: LogWrite) {
-        match write {
-            LogWrite::Epoch { epoch, in_office } => {
-                self.epoch = epoch;
-                self.in_office = in_office;
-            }
-            LogWrite::Append(entry) => self.log.append(entry),
-            LogWrite::Truncate { from } => self.log.truncate_from(from),
         }
     }
 }
@@ -163,7 +152,7 @@ pub(crate) struct Progress {
 impl Node {
     /// Boots from stable storage. A primary or candidate resumes its role: no other node can have that role in its
     /// epoch, and a higher epoch deposes it as it would have before the crash.
-    pub(super) fn start(cx: &mut Cx<'_, PrimaryBackup>, durable: &Durable) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, durable: &Durable) -> Self {
         let Durable { epoch, in_office, .. } = *durable;
         let mut node = Self {
             durable: durable.clone(),
@@ -201,21 +190,18 @@ impl Node {
         node
     }
 
-    /// Handles one event.
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, PrimaryBackup>, event: Event<PrimaryBackup>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<PrimaryBackup>) {
         self.clock = cx.now();
         match event {
             Event::Message { from, message } => self.on_message(cx, from, message),
-            Event::Timer(timer) => match timer {
-                Timer::Suspect => self.on_suspect(cx),
-                Timer::Heartbeat => self.on_heartbeat(cx),
-                Timer::FenceRetry => self.fence(cx),
-            },
+            Event::Timer(Timer::Suspect) => self.on_suspect(cx),
+            Event::Timer(Timer::Heartbeat) => self.on_heartbeat(cx),
+            Event::Timer(Timer::FenceRetry) => self.fence(cx),
             Event::Client(request) => self.on_request(cx, &request),
         }
     }
 
-    fn on_message(&mut self, cx: &mut Cx<'_, PrimaryBackup>, from: ProcessId, message: Message) {
+    fn on_message(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: Message) {
         match message {
             Message::Replicate(shipped) => self.on_replicate(cx, from, &shipped),
             Message::Stored { epoch, outcome, granted, attempt } => {
@@ -227,7 +213,7 @@ impl Node {
     }
 
     /// Restarts the failure detection timer.
-    pub(super) fn wait_for_primary(cx: &mut Cx<'_, PrimaryBackup>) {
+    pub(super) fn wait_for_primary(cx: &mut Cx<'_>) {
         let config = cx.config();
         let (low, high) =
             if config.automatic { config.suspect_after } else { (MANUAL_FAILOVER_TIMEOUT, MANUAL_FAILOVER_TIMEOUT) };
@@ -235,8 +221,8 @@ impl Node {
     }
 
     /// Steps down if this node is a primary or candidate, and waits for a primary.
-    pub(super) fn become_backup(&mut self, cx: &mut Cx<'_, PrimaryBackup>, cause: ProcessId) {
-        let facts = [("epoch", number(self.durable.epoch.round)), ("because", Fact::Process(cause))];
+    pub(super) fn become_backup(&mut self, cx: &mut Cx<'_>, cause: ProcessId) {
+        let facts = [("epoch", Fact::count(self.durable.epoch.round)), ("because", Fact::Process(cause))];
         if !self.is_backup() {
             because(cx, || why::steps_down(cx, self, cause));
         }
@@ -256,27 +242,18 @@ impl Node {
     }
 
     /// Moves to an epoch, and persists it before this step sends anything.
-    pub(super) fn set_epoch(&mut self, cx: &mut Cx<'_, PrimaryBackup>, epoch: Epoch, in_office: bool) {
-        self.durable.epoch = epoch;
-        self.durable.in_office = in_office;
-        cx.persist(Write::Log(LogWrite::Epoch { epoch, in_office }));
+    pub(super) fn set_epoch(&mut self, cx: &mut Cx<'_>, epoch: Epoch, in_office: bool) {
+        self.write_log(cx, LogWrite::Epoch { epoch, in_office });
         cx.report_epoch(u64::from(epoch.round));
     }
 
     /// Applies a log write, and persists it before this step sends anything.
-    pub(super) fn write_log(&mut self, cx: &mut Cx<'_, PrimaryBackup>, write: LogWrite) {
-        self.durable.write_log(write);
-        cx.persist(Write::Log(write));
+    pub(super) fn write_log(&mut self, cx: &mut Cx<'_>, write: LogWrite) {
+        cx.apply_and_persist(&mut self.durable, Write::Log(write));
     }
 
     /// Appends entries after index `after`. Conflicting entries are rolled back.
-    pub(super) fn append_entries(
-        &mut self,
-        cx: &mut Cx<'_, PrimaryBackup>,
-        source: ProcessId,
-        after: u32,
-        entries: &[LogEntry],
-    ) {
+    pub(super) fn append_entries(&mut self, cx: &mut Cx<'_>, source: ProcessId, after: u32, entries: &[LogEntry]) {
         let mut first = None;
         for (index, entry) in (after + 1..).zip(entries) {
             match self.durable.log.epoch(index) {
@@ -293,13 +270,14 @@ impl Node {
     }
 
     /// Removes the entry at `index` and all that follow it, and rebuilds the store from the remaining entries.
-    fn roll_back(&mut self, cx: &mut Cx<'_, PrimaryBackup>, index: u32, source: ProcessId, entries: &[LogEntry]) {
+    fn roll_back(&mut self, cx: &mut Cx<'_>, index: u32, source: ProcessId, entries: &[LogEntry]) {
         trace!(cx, "roll-back", index);
         for removed in index..=self.durable.log.last_index() {
             because(cx, || why::rolls_back(self, removed, source, entries));
         }
         let removed = (self.durable.log.last_index() + 1).saturating_sub(index);
-        let facts = [("entries", number(removed)), ("index", number(index)), ("source", Fact::Process(source))];
+        let facts =
+            [("entries", Fact::count(removed)), ("index", Fact::count(index)), ("source", Fact::Process(source))];
         cx.mark(MarkKind::Milestone, "primary-backup.rolled_back", &facts);
         self.write_log(cx, LogWrite::Truncate { from: index });
         let last_kept = index.saturating_sub(1);
@@ -331,6 +309,11 @@ impl Node {
         matches!(self.role, Role::Primary { .. })
     }
 
+    /// Returns the replication progress of each node, or none if this node is not a primary.
+    pub(super) fn peers(&self) -> &[Progress] {
+        if let Role::Primary { peers, .. } = &self.role { peers } else { &[] }
+    }
+
     pub(crate) fn is_backup(&self) -> bool {
         matches!(self.role, Role::Backup)
     }
@@ -339,9 +322,4 @@ impl Node {
 /// Returns the `primary` fact of a note.
 pub(super) fn primary_fact(primary: Option<ProcessId>) -> (&'static str, Fact) {
     ("primary", primary.map_or(Fact::Word("primary-backup.nobody"), Fact::Process))
-}
-
-/// Returns a number as a fact of a note.
-pub(super) fn number(value: u32) -> Fact {
-    Fact::Number(i64::from(value))
 }

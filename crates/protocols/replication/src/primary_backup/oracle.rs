@@ -1,9 +1,10 @@
 //! The end-to-end check of a run: all nodes hold the result of executing one log of client requests.
 
 use super::PrimaryBackup;
-use super::log::{Command, Epoch};
+use super::log::Epoch;
 use consistory_protocol_api::blocks::kv::Store;
 use consistory_protocol_api::blocks::oracle::{converged, require_linearizable, require_linearizable_updates};
+use consistory_protocol_api::blocks::raft::log::Command;
 use consistory_protocol_api::oracle::{FinalState, OracleError, require};
 
 /// Requires that the nodes have converged on the state that their logs produce, and that the writes and reads are

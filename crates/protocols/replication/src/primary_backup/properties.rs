@@ -5,14 +5,17 @@
 //! nodes each later primary had to fence. If the two sets need not intersect, the protocol gives no guarantee.
 
 use super::PrimaryBackup;
-use super::log::{Command, Epoch, Log};
+use super::log::{Epoch, Log};
 use super::node::Node;
-use consistory_kernel::{Chunks, Fingerprint, Map, MonitorReport, Observation, Observer, ProcessId, Time};
+use consistory_kernel::{Chunks, Fingerprint, Map, MonitorReport, Observer, ProcessId, Time};
 use consistory_protocol_api::blocks::acknowledged_writes::{AcknowledgedWrites as Writes, Effect};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
+use consistory_protocol_api::blocks::raft::log::Command;
 use consistory_protocol_api::properties;
 use consistory_scene::Severity;
 use core::ops::Bound;
+
+type Observation<'a> = consistory_kernel::Observation<'a, PrimaryBackup>;
 
 const ALSBERG_DAY: &str = "Alsberg, Day 1976";
 const APPROACH: &str = "Budhiraja et al. 1993";
@@ -110,11 +113,9 @@ struct Acknowledged {
 
 impl Observer<PrimaryBackup> for Monitor {
     /// Checks the node that has just taken a step.
-    fn observe(&mut self, world: &Observation<'_, PrimaryBackup>, report: &mut MonitorReport) {
-        if self.seen.len() < world.nodes.len() {
-            self.seen.resize(world.nodes.len(), NodeSnapshot::default());
-            self.clock_offsets.resize(world.nodes.len(), 0);
-        }
+    fn observe(&mut self, world: &Observation<'_>, report: &mut MonitorReport) {
+        self.seen.resize(world.nodes.len(), NodeSnapshot::default());
+        self.clock_offsets.resize(world.nodes.len(), 0);
         let me = world.changed;
         let before = self.seen[me.index()];
         let Some(node) = world.node() else {
@@ -176,7 +177,7 @@ impl Monitor {
     }
 
     /// Checks a new primary: it must be the only one of its epoch, and must have every guaranteed entry.
-    fn on_new_primary(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, report: &mut MonitorReport) {
+    fn on_new_primary(&mut self, world: &Observation<'_>, node: &Node, report: &mut MonitorReport) {
         let me = world.changed;
         let epoch = node.epoch();
         if world.up().any(|(id, other)| id != me && other.is_primary()) {
@@ -217,13 +218,7 @@ impl Monitor {
     }
 
     /// Checks that a rollback removes no guaranteed entry.
-    fn on_log(
-        &mut self,
-        world: &Observation<'_, PrimaryBackup>,
-        node: &Node,
-        before: NodeSnapshot,
-        report: &mut MonitorReport,
-    ) {
+    fn on_log(&mut self, world: &Observation<'_>, node: &Node, before: NodeSnapshot, report: &mut MonitorReport) {
         let me = world.changed;
         let log = &node.durable.log;
         if log.last_index() >= before.length && log.prefix_digest(before.length) == before.chain {
@@ -241,7 +236,7 @@ impl Monitor {
     /// Records the entries that a primary acknowledges, and checks that later primaries have them.
     fn on_acknowledge(
         &mut self,
-        world: &Observation<'_, PrimaryBackup>,
+        world: &Observation<'_>,
         node: &Node,
         acknowledged_before: u32,
         report: &mut MonitorReport,
@@ -310,7 +305,7 @@ impl Monitor {
 
     /// Checks that the entries that a backup learns to be acknowledged match those acknowledged in its epoch or
     /// earlier.
-    fn on_learn(&self, world: &Observation<'_, PrimaryBackup>, node: &Node, report: &mut MonitorReport) {
+    fn on_learn(&self, world: &Observation<'_>, node: &Node, report: &mut MonitorReport) {
         let index = node.acknowledged.min(self.guaranteed);
         if index < node.acknowledged {
             report.excuse(PREFIX);
@@ -327,7 +322,7 @@ impl Monitor {
     }
 
     /// Counts a read from outdated state, and reports a violation if a lease should have prevented it.
-    fn on_read(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, report: &mut MonitorReport) {
+    fn on_read(&mut self, world: &Observation<'_>, node: &Node, report: &mut MonitorReport) {
         let log = &node.durable.log;
         let misses =
             |(index, known): (u32, Acknowledged)| node.applied < index || log.prefix_digest(index) != known.chain;
@@ -350,7 +345,7 @@ impl Monitor {
 
     /// Returns whether entries that a primary of `epoch` acknowledges now are guaranteed to survive. This requires
     /// fencing, and that every later fence quorum intersects every set of a primary and the backups that it waits for.
-    fn is_guaranteed(&self, world: &Observation<'_, PrimaryBackup>, epoch: Epoch) -> bool {
+    fn is_guaranteed(&self, world: &Observation<'_>, epoch: Epoch) -> bool {
         let nodes = node_count(world);
         let backups = world.config.acks_needed(nodes);
         let mut later = self.terms.range((Bound::Excluded(epoch), Bound::Unbounded));
@@ -424,7 +419,7 @@ fn last_matching(limit: u32, predicate: impl Fn(u32) -> bool) -> u32 {
     low
 }
 
-fn node_count(world: &Observation<'_, PrimaryBackup>) -> u16 {
+fn node_count(world: &Observation<'_>) -> u16 {
     u16::try_from(world.nodes.len()).unwrap_or(u16::MAX)
 }
 

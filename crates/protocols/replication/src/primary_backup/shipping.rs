@@ -2,13 +2,13 @@
 //! have.
 
 use super::attempts::Attempt;
-use super::log::{Command, Epoch, LogEntry, Position};
+use super::log::{Epoch, LogEntry, Position};
 use super::message::{Message, Replicate, ReplicationOutcome};
-use super::mutants::Mutant;
-use super::node::{LogWrite, Node, Role, number};
-use super::{PrimaryBackup, Timer, why};
-use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Response, Time, trace};
+use super::node::{LogWrite, Node, Role};
+use super::{Cx, Mutant, Timer, why};
+use consistory_kernel::{Fact, MarkKind, ProcessId, Response, Time, trace};
 use consistory_protocol_api::blocks::kv::Op;
+use consistory_protocol_api::blocks::raft::log::Command;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
 use core::cmp::Reverse;
@@ -18,7 +18,7 @@ pub(super) const BATCH_MAX: u32 = 64;
 
 impl Node {
     /// Appends a command at the primary and ships it at once.
-    pub(super) fn append(&mut self, cx: &mut Cx<'_, PrimaryBackup>, command: Command) {
+    pub(super) fn append(&mut self, cx: &mut Cx<'_>, command: Command) {
         let entry = LogEntry { epoch: self.durable.epoch, command };
         self.write_log(cx, LogWrite::Append(entry));
         trace!(cx, "append", self.durable.log.last_index());
@@ -29,22 +29,21 @@ impl Node {
     }
 
     /// Sends every backup its missing entries, or an empty heartbeat, and so renews the lease.
-    pub(super) fn on_heartbeat(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
+    pub(super) fn on_heartbeat(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "heartbeat");
         trace!(cx, "ship");
         self.ship(cx);
-        let heartbeat = cx.config().heartbeat;
-        cx.set_timer(Timer::Heartbeat, heartbeat..=heartbeat);
+        cx.set_timer_after(Timer::Heartbeat, cx.config().heartbeat);
     }
 
     /// Sends every backup the entries that it has not been sent.
-    pub(super) fn ship(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
+    pub(super) fn ship(&mut self, cx: &mut Cx<'_>) {
         for peer in cx.peers() {
             self.ship_to(cx, peer);
         }
     }
 
-    fn ship_to(&mut self, cx: &mut Cx<'_, PrimaryBackup>, peer: ProcessId) {
+    fn ship_to(&mut self, cx: &mut Cx<'_>, peer: ProcessId) {
         let Role::Primary { peers, .. } = &mut self.role else { return };
         let progress = &mut peers[peer.index()];
         let log = &self.durable.log;
@@ -64,30 +63,15 @@ impl Node {
     }
 
     /// Handles `Replicate`: follows the primary, grants the lease, stores and applies the entries, and responds.
-    pub(super) fn on_replicate(&mut self, cx: &mut Cx<'_, PrimaryBackup>, from: ProcessId, shipped: &Replicate) {
+    pub(super) fn on_replicate(&mut self, cx: &mut Cx<'_>, from: ProcessId, shipped: &Replicate) {
         let mine = self.durable.epoch;
         trace!(cx, "on-replicate", from);
         trace!(cx, "is-stale", shipped.epoch.round, shipped.epoch.node, mine.round, mine.node);
         if self.refuses(cx, shipped.epoch) {
             trace!(cx, "refuse-entries");
-            because(cx, || Decision::cause(why::with_epoch(text!("primary-backup.why.refuses", from), mine)));
-            let facts = [
-                ("primary", Fact::Process(from)),
-                ("epoch", number(shipped.epoch.round)),
-                ("current", number(mine.round)),
-                ("owner", Fact::Process(mine.node)),
-            ];
-            cx.note("primary-backup.replicate.refused", &facts);
-            cx.send(
-                from,
-                Message::Stored {
-                    epoch: mine,
-                    outcome: ReplicationOutcome::Refused,
-                    granted: 0,
-                    attempt: shipped.attempt,
-                },
-            );
-            return;
+            self.refuse(cx, "primary-backup.replicate.refused", "primary", from, shipped.epoch);
+            let outcome = ReplicationOutcome::Refused;
+            return cx.send(from, Message::Stored { epoch: mine, outcome, granted: 0, attempt: shipped.attempt });
         }
         trace!(cx, "follow");
         // Record that the epoch has a primary, so that this is known after a restart.
@@ -107,9 +91,17 @@ impl Node {
         cx.send(from, Message::Stored { epoch: shipped.epoch, outcome, granted, attempt: shipped.attempt });
     }
 
+    /// Notes that this node rejects the stale epoch of `from`, which the note calls `role`.
+    pub(super) fn refuse(&self, cx: &mut Cx<'_>, key: &'static str, role: &'static str, from: ProcessId, stale: Epoch) {
+        let mine = self.durable.epoch;
+        because(cx, || Decision::cause(why::with_epoch(text!("primary-backup.why.refuses", from), mine)));
+        let (current, owner) = (("current", Fact::count(mine.round)), ("owner", Fact::Process(mine.node)));
+        cx.note(key, &[(role, Fact::Process(from)), ("epoch", Fact::count(stale.round)), current, owner]);
+    }
+
     /// Returns whether this node rejects a primary's epoch as stale. Without fencing, a backup accepts entries from any
     /// primary.
-    fn refuses(&self, cx: &Cx<'_, PrimaryBackup>, epoch: Epoch) -> bool {
+    fn refuses(&self, cx: &Cx<'_>, epoch: Epoch) -> bool {
         if epoch >= self.durable.epoch {
             return false;
         }
@@ -120,33 +112,22 @@ impl Node {
     }
 
     /// Stores the shipped entries if this log has the preceding entry, and returns how far the logs match.
-    fn store_shipped(
-        &mut self,
-        cx: &mut Cx<'_, PrimaryBackup>,
-        from: ProcessId,
-        shipped: &Replicate,
-    ) -> ReplicationOutcome {
+    fn store_shipped(&mut self, cx: &mut Cx<'_>, from: ProcessId, shipped: &Replicate) -> ReplicationOutcome {
         let Replicate { previous, entries, acknowledged, .. } = shipped;
         let found = self.durable.log.epoch(previous.index);
-        trace!(
-            cx,
-            "check-previous",
-            found.map(|it| it.round),
-            found.map(|it| it.node),
-            previous.epoch.round,
-            previous.epoch.node
-        );
+        let Epoch { round, node } = previous.epoch;
+        trace!(cx, "check-previous", found.map(|it| it.round), found.map(|it| it.node), round, node);
         // Even the mutant cannot append entries that would leave a gap.
         let is_taken = found == Some(previous.epoch) || found.is_some() && cx.has_mutant(Mutant::NoConsistencyCheck);
         if !is_taken {
             trace!(cx, "mismatch");
-            return self.mismatch(cx, from, *previous, found);
+            return self.mismatch(cx, from, *previous);
         }
         trace!(cx, "store", entries.len());
         self.append_entries(cx, from, previous.index, entries);
         let last = previous.index + u32::try_from(entries.len()).unwrap_or(0);
         if let Some(entry) = entries.last() {
-            let (index, epoch) = (("index", number(last)), ("epoch", number(entry.epoch.round)));
+            let (index, epoch) = (("index", Fact::count(last)), ("epoch", Fact::count(entry.epoch.round)));
             cx.note("primary-backup.stored", &[index, epoch, ("primary", Fact::Process(from))]);
         }
         let known = (*acknowledged).min(last).min(self.durable.log.last_index());
@@ -156,22 +137,17 @@ impl Node {
     }
 
     /// Builds the response to entries that do not fit this log, which tells the primary how far to back up.
-    fn mismatch(
-        &self,
-        cx: &mut Cx<'_, PrimaryBackup>,
-        from: ProcessId,
-        previous: Position,
-        found: Option<Epoch>,
-    ) -> ReplicationOutcome {
+    fn mismatch(&self, cx: &mut Cx<'_>, from: ProcessId, previous: Position) -> ReplicationOutcome {
         let log = &self.durable.log;
+        let found = log.epoch(previous.index);
         let primary = ("primary", Fact::Process(from));
-        let (index, epoch) = (("index", number(previous.index)), ("epoch", number(previous.epoch.round)));
+        let (index, epoch) = (("index", Fact::count(previous.index)), ("epoch", Fact::count(previous.epoch.round)));
         let first = if let Some(other) = found {
-            let facts = [primary, index, epoch, ("found", number(other.round))];
+            let facts = [primary, index, epoch, ("found", Fact::count(other.round))];
             cx.note("primary-backup.mismatch.conflict", &facts);
             log.first_of_epoch_at(previous.index)
         } else {
-            let facts = [primary, index, epoch, ("last", number(log.last_index()))];
+            let facts = [primary, index, epoch, ("last", Fact::count(log.last_index()))];
             cx.note("primary-backup.mismatch.short", &facts);
             log.last_index() + 1
         };
@@ -181,7 +157,7 @@ impl Node {
     /// Handles a backup's response: records its progress, or backs up and retransmits.
     pub(super) fn on_stored(
         &mut self,
-        cx: &mut Cx<'_, PrimaryBackup>,
+        cx: &mut Cx<'_>,
         (from, attempt): (ProcessId, Attempt),
         epoch: Epoch,
         outcome: ReplicationOutcome,
@@ -219,7 +195,7 @@ impl Node {
                 // This overrides an earlier response, because without fencing a log can shrink.
                 progress.stored = progress.stored.min(progress.next - 1);
                 trace!(cx, "on-mismatch", from, progress.next);
-                let facts = [("backup", Fact::Process(from)), ("next", number(progress.next))];
+                let facts = [("backup", Fact::Process(from)), ("next", Fact::count(progress.next))];
                 cx.note("primary-backup.backed_up", &facts);
                 self.ship_to(cx, from);
             }
@@ -229,7 +205,7 @@ impl Node {
 
     /// Acknowledges the entries that enough backups have stored. An entry from an earlier epoch counts only once it is
     /// followed by one from the current epoch; alone, it could still lose to a log that ends in an intermediate epoch.
-    pub(super) fn maybe_acknowledge(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
+    pub(super) fn maybe_acknowledge(&mut self, cx: &mut Cx<'_>) {
         let Role::Primary { peers, .. } = &self.role else { return };
         let log = &self.durable.log;
         let needed = if cx.has_mutant(Mutant::AcknowledgeEarly) { 0 } else { cx.config().acks_needed(cx.node_count()) };
@@ -240,17 +216,13 @@ impl Node {
         trace!(cx, "acknowledge", needed);
         trace!(cx, "is-acknowledged", highest, self.acknowledged);
         let Some(entry_epoch) = log.epoch(highest).filter(|_| highest > self.acknowledged) else { return };
-        let (index, epoch) = (("index", number(highest)), ("epoch", number(entry_epoch.round)));
+        let (index, epoch) = (("index", Fact::count(highest)), ("epoch", Fact::count(entry_epoch.round)));
         if entry_epoch != self.durable.epoch {
-            let current = ("current", number(self.durable.epoch.round));
+            let current = ("current", Fact::count(self.durable.epoch.round));
             cx.note("primary-backup.acknowledge.old_epoch", &[index, epoch, current]);
             return;
         }
-        cx.mark(
-            MarkKind::Commit,
-            "primary-backup.acknowledged",
-            &[index, epoch, ("backups", Fact::Number(i64::from(needed)))],
-        );
+        cx.mark(MarkKind::Commit, "primary-backup.acknowledged", &[index, epoch, ("backups", Fact::count(needed))]);
         trace!(cx, "respond");
         let first = self.acknowledged + 1;
         self.acknowledged = highest;
@@ -259,7 +231,7 @@ impl Node {
 
     /// Applies the acknowledged entries from index `first`, and replies to their clients. Entries that this node
     /// applied as a backup are not applied twice, because the session table has their replies.
-    fn answer(&mut self, cx: &mut Cx<'_, PrimaryBackup>, first: u32) {
+    fn answer(&mut self, cx: &mut Cx<'_>, first: u32) {
         for index in first..=self.acknowledged {
             let Some(entry) = self.durable.log.entry(index) else { return };
             self.applied = self.applied.max(index);
@@ -279,25 +251,18 @@ pub(super) fn nth_largest<T: Copy + Ord + Default>(values: impl Iterator<Item = 
     values.get(usize::from(rank)).copied().unwrap_or_default()
 }
 
-fn note_append(cx: &mut Cx<'_, PrimaryBackup>, entry: LogEntry, index: u32) {
-    let (index, epoch) = (("index", number(index)), ("epoch", number(entry.epoch.round)));
-    match entry.command {
-        Command::NoOp => cx.note("primary-backup.appends.no_op", &[index, epoch]),
-        Command::Client { op, .. } => match op {
-            // Reads are not logged.
-            Op::Read(_) => {}
-            Op::Write(key, value) => {
-                let value = ("value", Fact::Number(value));
-                cx.note("primary-backup.appends.write", &[index, epoch, ("key", key.fact()), value]);
-            }
-            Op::CompareAndSet(key, old, new) => {
-                let (old, new) = (("old", Fact::Number(old)), ("new", Fact::Number(new)));
-                cx.note("primary-backup.appends.cas", &[index, epoch, ("key", key.fact()), old, new]);
-            }
-            Op::Append(key, value) => {
-                let value = ("value", Fact::Number(value));
-                cx.note("primary-backup.appends.append", &[index, epoch, ("key", key.fact()), value]);
-            }
-        },
-    }
+fn note_append(cx: &mut Cx<'_>, entry: LogEntry, index: u32) {
+    let (index, epoch) = (("index", Fact::count(index)), ("epoch", Fact::count(entry.epoch.round)));
+    let Some(op) = entry.command.op() else { return cx.note("primary-backup.appends.no_op", &[index, epoch]) };
+    let (note, key, value) = match op {
+        // Reads are not logged.
+        Op::Read(_) => return,
+        Op::Write(key, value) => ("primary-backup.appends.write", key, value),
+        Op::Append(key, value) => ("primary-backup.appends.append", key, value),
+        Op::CompareAndSet(key, old, new) => {
+            let (old, new) = (("old", Fact::Number(old)), ("new", Fact::Number(new)));
+            return cx.note("primary-backup.appends.cas", &[index, epoch, ("key", key.fact()), old, new]);
+        }
+    };
+    cx.note(note, &[index, epoch, ("key", key.fact()), ("value", Fact::Number(value))]);
 }

@@ -1,11 +1,11 @@
 //! Describes primary-backup replication to the registry: defaults, conditions, directives and metrics.
 
-use super::mutants::Mutant;
 use super::node::Node;
-use super::{Config, Directive, PrimaryBackup, oracle, properties};
+use super::{Config, Directive, Mutant, PrimaryBackup, oracle, properties};
 use consistory_kernel::{ProcessId, Setup, World};
 use consistory_protocol_api::blocks::replicated_log;
 use consistory_protocol_api::blocks::replicated_log::{ReplicatedLog, log_text, parse_log};
+use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::capabilities::Directives;
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::SampledMetric;
@@ -31,7 +31,7 @@ impl Spec for PrimaryBackup {
     ];
 
     fn defaults() -> Setup<Self> {
-        default_setup(3, Config::semi_synchronous())
+        default_setup(3, Config::default())
     }
 
     fn promises_property(setup: &Setup<Self>, property: u8) -> bool {
@@ -116,15 +116,10 @@ impl ReplicatedLog for PrimaryBackup {
 
 /// Returns whether there is one primary, and every node is up with its epoch and its fully acknowledged log.
 fn makes_progress(world: &World<PrimaryBackup>) -> bool {
-    let observation = world.observation(ProcessId(0));
-    let mut primaries = observation.up().filter(|(_, node)| node.is_primary());
+    let mut primaries = alive(world).filter(|(_, node)| node.is_primary());
     let (Some((_, primary)), None) = (primaries.next(), primaries.next()) else { return false };
-    let last = primary.durable.log.last_index();
-    let same = observation.up().filter(|(_, node)| {
-        let log = &node.durable.log;
-        node.epoch() == primary.epoch()
-            && log.last_index() == last
-            && log.prefix_digest(last) == primary.durable.log.prefix_digest(last)
+    let same = alive(world).filter(|(_, node)| {
+        node.epoch() == primary.epoch() && PrimaryBackup::digest(node) == PrimaryBackup::digest(primary)
     });
-    same.count() == usize::from(world.node_count()) && primary.acknowledged == last
+    same.count() == usize::from(world.node_count()) && primary.acknowledged == primary.durable.log.last_index()
 }

@@ -162,7 +162,7 @@ fn a_candidate_adopts_the_more_advanced_log() {
 fn fence_quorums_intersect_write_quorums() {
     for nodes in 1..=7 {
         for acks in 0..=6 {
-            let config = Config { acks, ..Config::semi_synchronous() };
+            let config = Config { acks, ..Config::default() };
             let waits_for = config.acks_needed(nodes);
             let fenced = config.fence_quorum(nodes);
             assert!((1..=nodes).contains(&fenced) && waits_for < nodes);

@@ -1,26 +1,25 @@
 //! Renders node cards, message glyphs, inspector fields and the log matrix.
 
-use super::log::{Command, Epoch, Log, LogEntry, Position};
+use super::log::{Epoch, Log, LogEntry, Position};
 use super::message::{FenceAnswer, HEARTBEAT, Message, ReplicationOutcome};
-use super::node::{Durable, Node, Progress, Role};
+use super::node::{Durable, Node, Role};
 use super::{PrimaryBackup, Timer, diagram, why};
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_protocol_api::blocks::cards::{
     arc, field, first_entries, or_dash, plain_card, sign, store_fields, text_field, time_field, timer_fields,
     word_field,
 };
+use consistory_protocol_api::blocks::command_log::entry_cell;
 use consistory_protocol_api::blocks::log_diagram::LEASE_INTERVAL;
 use consistory_protocol_api::blocks::log_view;
 use consistory_protocol_api::blocks::log_view::LogView;
 use consistory_protocol_api::blocks::replicated_log::leader;
 use consistory_protocol_api::blocks::situations;
-use consistory_protocol_api::blocks::why::{nodes, number};
+use consistory_protocol_api::blocks::why::nodes;
 use consistory_protocol_api::capabilities::{DiagramOptions, Narration};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, forward, process_name};
-use consistory_scene::{
-    Arg, Card, Cell, Emphasis, Field, Matrix, QuorumProgress, Sign, Strip, Text, TimerArc, Tone, text,
-};
+use consistory_scene::{Card, Cell, Emphasis, Field, Matrix, QuorumProgress, Sign, Strip, Text, TimerArc, Tone, text};
 
 /// The translation key for a time.
 const TIME: &str = "primary-backup.time";
@@ -105,16 +104,16 @@ impl Render for PrimaryBackup {
                 field("primary-backup.field.last", position(*last)),
                 field("primary-backup.field.next", next),
             ]),
-            Message::Fenced { answer, .. } => match answer {
-                FenceAnswer::Promised { last, previous, entries: handed } => fields.extend([
+            Message::Fenced { answer: FenceAnswer::Promised { last, previous, entries: handed }, .. } => {
+                fields.extend([
                     word_field("primary-backup.field.outcome", "primary-backup.promised"),
                     field("primary-backup.field.last", position(*last)),
                     field("primary-backup.field.handed_over", entries(*previous, handed)),
-                ]),
-                FenceAnswer::Refused => {
-                    fields.push(word_field("primary-backup.field.outcome", "primary-backup.refused"));
-                }
-            },
+                ]);
+            }
+            Message::Fenced { answer: FenceAnswer::Refused, .. } => {
+                fields.extend(outcome_fields(ReplicationOutcome::Refused));
+            }
         }
         fields
     }
@@ -138,21 +137,14 @@ impl Render for PrimaryBackup {
     }
 
     fn matrix(world: &World<Self>) -> Option<Matrix> {
-        let primary = leader(world);
-        let progress = |id: ProcessId| -> Option<Progress> {
-            let (primary, node) = primary?;
-            match &node.role {
-                Role::Primary { peers, .. } if primary != id => peers.get(id.index()).copied(),
-                Role::Primary { .. } | Role::Candidate { .. } | Role::Backup => None,
-            }
-        };
         let row = |id: ProcessId| {
             let log = match world.node(id) {
                 Some(node) => Some(render_log(&node.durable.log, node.acknowledged, node.applied)),
                 None => world.disk(id).map(|disk| render_log(&disk.log, 0, 0)),
             };
-            let progress = progress(id);
-            (log, [or_dash(progress.map(|backup| backup.next)), or_dash(progress.map(|backup| backup.stored))])
+            let progress =
+                leader(world).filter(|(primary, _)| *primary != id).and_then(|(_, node)| node.peers().get(id.index()));
+            (log, [progress.map(|backup| backup.next), progress.map(|backup| backup.stored)].map(or_dash))
         };
         let lengths = nodes(world).filter_map(|id| world.disk(id)).map(|disk| disk.log.last_index());
         Some(log_view::matrix(world, lengths, ["primary-backup.next", "primary-backup.stored_up_to"], row))
@@ -183,26 +175,14 @@ fn dots(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Option<Quor
 
 /// Renders a log with the given acknowledged and applied indexes.
 fn render_log(log: &Log, acknowledged: u32, applied: u32) -> LogView<impl Fn(u32) -> Cell> {
-    let cell = move |index: u32| {
-        let round = log.epoch(index).unwrap_or(Epoch::NONE).round;
-        Cell {
-            index,
-            label: round.to_string(),
-            tone: Tone::nth(u64::from(round)),
-            committed: index <= acknowledged,
-            applied: index <= applied,
-            title: entry_title(log, index),
-        }
-    };
+    let round = move |index| log.epoch(index).unwrap_or(Epoch::NONE).round;
+    let cell = move |index| entry_cell(index, round(index), entry_title(log, index), acknowledged, applied);
     LogView { last: log.last_index(), cell }
 }
 
 /// Returns the command of an entry.
 pub(super) fn entry_title(log: &Log, index: u32) -> Text {
-    match log.entry(index).map(|entry| entry.command) {
-        Some(Command::Client { op, .. }) => op.label(),
-        Some(Command::NoOp) | None => Text::key("primary-backup.no_op"),
-    }
+    log.op(index).map_or_else(|| Text::key("primary-backup.no_op"), |op| op.label())
 }
 
 fn outcome_fields(outcome: ReplicationOutcome) -> Vec<Field> {
@@ -223,10 +203,7 @@ fn outcome_fields(outcome: ReplicationOutcome) -> Vec<Field> {
 
 /// Formats the entries after `previous`: the first index, then each entry with its round.
 fn entries(previous: Position, entries: &[LogEntry]) -> String {
-    let listed = first_entries(entries.iter().map(|entry| match entry.command {
-        Command::NoOp => format!("({}) –", entry.epoch.round),
-        Command::Client { op, .. } => format!("({}) {op}", entry.epoch.round),
-    }));
+    let listed = first_entries(entries.iter().map(|entry| entry.command.in_epoch(entry.epoch.round)));
     if entries.is_empty() { listed } else { format!("{}: {listed}", previous.index + 1) }
 }
 
@@ -236,6 +213,6 @@ fn position(position: Position) -> String {
 
 /// Returns a field with an epoch's round and node.
 fn epoch_field(epoch: Epoch) -> Field {
-    let value = text!("primary-backup.epoch_of", epoch = number(epoch.round));
-    text_field("primary-backup.field.epoch", value.with("owner", Arg::Process(epoch.node)))
+    let value = text!("primary-backup.epoch_of", epoch = epoch.round, owner = epoch.node);
+    text_field("primary-backup.field.epoch", value)
 }

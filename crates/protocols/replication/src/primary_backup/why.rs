@@ -1,19 +1,18 @@
 //! The decisions that explain a run.
 
-use super::PrimaryBackup;
-use super::log::{Command, Epoch, LogEntry};
-use super::mutants::Mutant;
+use super::log::{Epoch, LogEntry};
 use super::node::{Node, Progress, Role};
-use crate::holdings::{assignment, holdings, replayed, with_losses};
+use super::{Cx, Mutant, PrimaryBackup};
+use crate::holdings::{holdings, replayed, with_losses};
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::kv::Key;
+use consistory_protocol_api::blocks::labels::key_value;
+use consistory_protocol_api::blocks::raft::log::Command;
 use consistory_protocol_api::blocks::why::nodes;
 use consistory_protocol_api::decisions::{Decision, listed};
 use consistory_protocol_api::steps::Quorum;
 use consistory_scene::{Arg, Text, text};
-
-type Cx<'a> = consistory_kernel::Cx<'a, PrimaryBackup>;
 
 const CANDIDACY: &str = "candidacy";
 
@@ -59,8 +58,7 @@ pub(super) fn reads(cx: &Cx<'_>, node: &Node, key: Key) -> Decision {
         true if node.has_lease(cx) => "primary-backup.why.reads",
         true => "primary-backup.why.reads.expired",
     };
-    let value = node.store.values().find(|(held, _)| *held == key);
-    let value = value.map_or_else(|| assignment(key, &'∅'), |(_, value)| assignment(key, value));
+    let value = Text::plain(key_value(key, node.store.values().find(|(held, _)| *held == key).map(|(_, value)| value)));
     Decision::cause(text!(word, value, index = node.applied))
 }
 
@@ -110,15 +108,11 @@ pub(super) fn stores(node: &Node, source: ProcessId, first: u32) -> Decision {
 /// A node removes the entry at `index`, because the log of `source` has `entries` in its place.
 pub(super) fn rolls_back(node: &Node, index: u32, source: ProcessId, entries: &[LogEntry]) -> Decision {
     let text = text!("primary-backup.why.rolls_back", operation = caption(node, index), index, source);
-    match node.durable.log.entry(index).map(|entry| entry.command) {
-        // The client may have repeated the request at the new primary.
-        Some(command @ Command::Client { client, serial, .. })
-            if entries.iter().all(|entry| entry.command != command) =>
-        {
-            Decision::step(text).settling(client, serial)
-        }
-        _ => Decision::cause(text),
-    }
+    // The client may have repeated the request at the new primary.
+    let is_lost = |command: &Command| entries.iter().all(|entry| entry.command != *command);
+    let lost = node.durable.log.entry(index).map(|entry| entry.command).filter(is_lost);
+    let Some(Command::Client { client, serial, .. }) = lost else { return Decision::cause(text) };
+    Decision::step(text).settling(client, serial)
 }
 
 pub(super) fn suspects(cx: &Cx<'_>, node: &Node, epoch: u32) -> Decision {
@@ -135,16 +129,13 @@ pub(super) fn suspects(cx: &Cx<'_>, node: &Node, epoch: u32) -> Decision {
 pub(super) fn fences(cx: &Cx<'_>, node: &Node) -> Decision {
     let (needed, fenced) = (cx.config().fence_quorum(cx.node_count()), fenced(cx, node));
     let text = text!("primary-backup.why.fences", epoch = node.epoch().round, needed, nodes = listed(fenced.nodes()));
-    Decision::cause(text)
-        .on_card()
-        .awaiting(cx.peers().filter(|peer| !fenced.contains(*peer)))
-        .uses((CANDIDACY, cx.me()))
+    let unfenced = cx.peers().filter(|peer| !fenced.contains(*peer));
+    Decision::cause(text).on_card().awaiting(unfenced).uses((CANDIDACY, cx.me()))
 }
 
 pub(super) fn promotes(cx: &Cx<'_>, node: &Node) -> Decision {
-    let is_unchecked = [Mutant::SkipFenceQuorum, Mutant::IgnoreLongerLog, Mutant::CountOldResponses]
-        .iter()
-        .any(|mutant| cx.has_mutant(*mutant));
+    let unchecking = [Mutant::SkipFenceQuorum, Mutant::IgnoreLongerLog, Mutant::CountOldResponses];
+    let is_unchecked = unchecking.into_iter().any(|mutant| cx.has_mutant(mutant));
     let key = match cx.config().fencing {
         false => "primary-backup.why.promotes.unfenced",
         true if is_unchecked => "primary-backup.why.promotes.unchecked",
@@ -204,8 +195,5 @@ fn for_entry(decision: Decision, node: &Node, index: u32) -> Decision {
 }
 
 fn caption(node: &Node, index: u32) -> Text {
-    match node.durable.log.entry(index).map(|entry| entry.command) {
-        Some(Command::Client { op, .. }) => op.caption(),
-        Some(Command::NoOp) | None => Text::key("primary-backup.no_op"),
-    }
+    node.durable.log.op(index).map_or_else(|| Text::key("primary-backup.no_op"), |op| op.caption())
 }

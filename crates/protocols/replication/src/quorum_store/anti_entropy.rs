@@ -6,8 +6,8 @@
 use super::message::Message;
 use super::node::Node;
 use super::version::VersionSet;
-use super::{QuorumStore, Timer, ring, tombstones, why};
-use consistory_kernel::{Cx, Digest, Fact, ProcessId, trace};
+use super::{Cx, Timer, ring, tombstones, why};
+use consistory_kernel::{Digest, Fact, ProcessId, trace};
 use consistory_protocol_api::blocks::kv::Key;
 use core::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -20,15 +20,15 @@ pub(crate) type KeyVersions = (Key, Rc<VersionSet>);
 
 impl Node {
     /// Arms the timer of the next anti-entropy round.
-    pub(super) fn schedule_anti_entropy(cx: &mut Cx<'_, QuorumStore>) {
+    pub(super) fn schedule_anti_entropy(cx: &mut Cx<'_>) {
         let every = cx.config().anti_entropy;
         if ring::owner_count(cx.config().replicas, cx.node_count()) > 1 {
-            cx.set_timer(Timer::Compare, every..=every);
+            cx.set_timer_after(Timer::Compare, every);
         }
     }
 
     /// Starts an anti-entropy round with the next peer, in round-robin order.
-    pub(super) fn compare(&mut self, cx: &mut Cx<'_, QuorumStore>) {
+    pub(super) fn compare(&mut self, cx: &mut Cx<'_>) {
         let peers = cx.node_count() - 1;
         let peer = ProcessId((cx.me().0 + 1 + self.anti_entropy_rounds % peers) % cx.node_count());
         self.anti_entropy_rounds = self.anti_entropy_rounds.wrapping_add(1);
@@ -39,7 +39,7 @@ impl Node {
     }
 
     /// Compares a peer's hashes with the local ones, and descends into the subtrees that differ.
-    pub(super) fn on_hashes(&mut self, cx: &mut Cx<'_, QuorumStore>, from: ProcessId, hashes: &[(u32, u64)]) {
+    pub(super) fn on_hashes(&mut self, cx: &mut Cx<'_>, from: ProcessId, hashes: &[(u32, u64)]) {
         let differ = |(branch, hash): &&(u32, u64)| self.branch_hash(cx, from, *branch) != *hash;
         let differing: Vec<u32> = hashes.iter().filter(differ).map(|(branch, _)| *branch).collect();
         let (leaves, inner): (Vec<u32>, Vec<u32>) = differing.into_iter().partition(|branch| LEAVES.contains(branch));
@@ -63,7 +63,7 @@ impl Node {
     /// Merges a peer's versions of some ring segments, and sends the local ones in return unless this is the response.
     pub(super) fn on_exchange(
         &mut self,
-        cx: &mut Cx<'_, QuorumStore>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         leaves: Vec<u32>,
         entries: &[KeyVersions],
@@ -83,13 +83,13 @@ impl Node {
         }
     }
 
-    fn entries_in(&self, cx: &Cx<'_, QuorumStore>, peer: ProcessId, leaves: &[u32]) -> Vec<KeyVersions> {
+    fn entries_in(&self, cx: &Cx<'_>, peer: ProcessId, leaves: &[u32]) -> Vec<KeyVersions> {
         self.shared(cx, peer).filter(|(key, _)| leaves.contains(&leaf(*key))).collect()
     }
 
     /// Returns the local copies of the keys that `peer` also stores: those that it owns, and those whose version vector
     /// shows that it has numbered a write.
-    fn shared(&self, cx: &Cx<'_, QuorumStore>, peer: ProcessId) -> impl Iterator<Item = KeyVersions> {
+    fn shared(&self, cx: &Cx<'_>, peer: ProcessId) -> impl Iterator<Item = KeyVersions> {
         let (replicas, nodes) = (cx.config().replicas, cx.node_count());
         let entries = self.durable.copies.iter().map(|(key, version_set)| (*key, Rc::clone(version_set)));
         entries.filter(move |(key, version_set)| {
@@ -99,7 +99,7 @@ impl Node {
     }
 
     /// Returns the hash of a tree node: of its entries if it is a leaf, otherwise of its children's hashes.
-    fn branch_hash(&self, cx: &Cx<'_, QuorumStore>, peer: ProcessId, branch: u32) -> u64 {
+    fn branch_hash(&self, cx: &Cx<'_>, peer: ProcessId, branch: u32) -> u64 {
         let mut digest = Digest::default();
         if branch < LEAVES.start {
             for below in [2 * branch, 2 * branch + 1] {

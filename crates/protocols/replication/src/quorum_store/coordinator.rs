@@ -2,31 +2,23 @@
 //! replies once it has a read or write quorum.
 
 use super::message::{Message, Round};
-use super::mutants::Mutant;
 use super::node::{Node, Write, about};
-use super::notes;
 use super::op::{Op, Reply};
-use super::value;
 use super::version::{Actor, Context, Dot, NewVersion, RETURNING, Version, VersionSet};
 use super::{Config, Fanout, QuorumStore, Timer, Versioning, ring, why};
-use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Request, Response, trace};
+use super::{Cx, notes};
+use super::{Mutant, value};
+use consistory_kernel::{Fact, MarkKind, ProcessId, Request, Response, trace};
+use consistory_protocol_api::blocks::applied_log::ReceivedRequest;
+use consistory_protocol_api::blocks::numbers::saturating_u32;
 use consistory_protocol_api::decisions::because;
 use std::rc::Rc;
 
-/// A client's request.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct ClientRequest {
-    pub client: ProcessId,
-    /// The client's sequence number for the operation.
-    pub serial: u32,
-    /// The operation.
-    pub op: Op,
-}
+pub(crate) type ClientRequest = ReceivedRequest<Op>;
 
 /// An operation in progress at its coordinator.
 #[derive(Clone, Debug, Hash)]
 pub(crate) struct Operation {
-    /// The client's request.
     pub asked: ClientRequest,
     /// The versions being written or, for a read, the merge of the responses so far.
     pub kept: Rc<VersionSet>,
@@ -58,7 +50,6 @@ pub(crate) struct ReplicaRequest {
 pub(crate) struct Completed {
     /// The operation's number at its coordinator.
     pub number: u32,
-    /// The client's request.
     pub asked: ClientRequest,
     /// The versions written or read.
     pub kept: Rc<VersionSet>,
@@ -96,7 +87,7 @@ fn quorum(config: &Config, op: &Op) -> usize {
 
 impl Node {
     /// Starts coordinating a client request, or repeats the reply to a duplicate.
-    pub(super) fn on_request(&mut self, cx: &mut Cx<'_, QuorumStore>, request: &Request<QuorumStore>) {
+    pub(super) fn on_request(&mut self, cx: &mut Cx<'_>, request: &Request<QuorumStore>) {
         let Request { client, serial, .. } = *request;
         if let Some((last, reply)) = self.answered.get(&client).filter(|(last, _)| serial <= *last) {
             if serial == *last {
@@ -145,7 +136,7 @@ impl Node {
     }
 
     /// Selects the owners to contact: all of them, or a random quorum.
-    fn select_owners(cx: &mut Cx<'_, QuorumStore>, op: &Op, mut owners: Vec<ProcessId>) -> Vec<ProcessId> {
+    fn select_owners(cx: &mut Cx<'_>, op: &Op, mut owners: Vec<ProcessId>) -> Vec<ProcessId> {
         if cx.config().asks == Fanout::All {
             return owners;
         }
@@ -160,7 +151,7 @@ impl Node {
 
     /// Drops a client's earlier unanswered operations. A client has one outstanding operation, so it has abandoned
     /// them.
-    fn abandon(&mut self, cx: &mut Cx<'_, QuorumStore>, client: ProcessId) {
+    fn abandon(&mut self, cx: &mut Cx<'_>, client: ProcessId) {
         let is_unanswered = |operation: &Operation| operation.asked.client == client && !operation.is_answered;
         let given_up: Vec<u32> =
             self.running.iter().filter(|(_, operation)| is_unanswered(operation)).map(|(number, _)| *number).collect();
@@ -176,7 +167,7 @@ impl Node {
     /// if it is not an owner, and sends the result, so that the earlier writes that are not superseded travel with it.
     fn new_version(
         &mut self,
-        cx: &mut Cx<'_, QuorumStore>,
+        cx: &mut Cx<'_>,
         request: &ClientRequest,
         value: Option<i64>,
         context: Context,
@@ -203,20 +194,19 @@ impl Node {
     }
 
     /// Sends the request for every replica that has no response yet, and arms the timeout.
-    fn send_requests(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
+    fn send_requests(&mut self, cx: &mut Cx<'_>, number: u32) {
         let round = self.round(number);
         let Some(operation) = self.running.get(&number) else { return };
         for replica in operation.places.iter().filter(|replica| replica.answer.is_none()) {
             cx.send(replica.asked, operation.request(round, replica.owner));
         }
-        let timeout = cx.config().patience;
-        cx.set_timer(Timer::Patience(number), timeout..=timeout);
+        cx.set_timer_after(Timer::Patience(number), cx.config().patience);
     }
 
     /// Handles a response for the replica of `owner`.
     pub(super) fn on_response(
         &mut self,
-        cx: &mut Cx<'_, QuorumStore>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         round: Round,
         owner: ProcessId,
@@ -231,11 +221,9 @@ impl Node {
         if is_repeated && !cx.has_mutant(Mutant::CountRepeatedResponses) {
             return;
         }
-        let replica = operation
-            .places
-            .iter_mut()
-            .find(|replica| (replica.owner == owner || is_repeated) && replica.answer.is_none());
-        let Some(replica) = replica else { return };
+        let is_open =
+            |replica: &&mut ReplicaRequest| (replica.owner == owner || is_repeated) && replica.answer.is_none();
+        let Some(replica) = operation.places.iter_mut().find(is_open) else { return };
         trace!(cx, "merge-response");
         replica.answer = Some(from);
         if let Some(returned) = returned {
@@ -257,30 +245,29 @@ impl Node {
     }
 
     /// Returns how many responses the `SmallQuorum` mutant omits: 1 if it is enabled, otherwise 0.
-    fn quorum_shortfall(cx: &Cx<'_, QuorumStore>) -> usize {
+    fn quorum_shortfall(cx: &Cx<'_>) -> usize {
         usize::from(cx.has_mutant(Mutant::SmallQuorum))
     }
 
     /// Replies to the client after a quorum has responded.
-    fn answer(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
+    fn answer(&mut self, cx: &mut Cx<'_>, number: u32) {
         let Some(operation) = self.running.get_mut(&number) else { return };
         because(cx, || why::responds(cx, operation));
         operation.is_answered = true;
         let request = operation.asked.clone();
         let version_set = Rc::clone(&operation.kept);
         let owners = operation.places.iter().filter(|replica| replica.answer == Some(replica.owner)).count();
-        let client = request.client;
-        let serial = request.serial;
+        let ClientRequest { client, serial, .. } = request;
         let contacted = operation.places.len();
         let version = operation.version.as_ref().or_else(|| version_set.live().next_back());
         let facts = about(("client", Fact::Process(client)), request.op.key(), version);
         let reply = match &request.op {
-            Op::Read(_) if version_set.live().count() > 1 => {
-                cx.mark(MarkKind::Milestone, notes::READ_SIBLINGS, &facts);
-                Reply::Read(Rc::clone(&version_set))
-            }
             Op::Read(_) => {
-                cx.note(notes::READ_DONE, &facts);
+                if version_set.live().count() > 1 {
+                    cx.mark(MarkKind::Milestone, notes::READ_SIBLINGS, &facts);
+                } else {
+                    cx.note(notes::READ_DONE, &facts);
+                }
                 Reply::Read(Rc::clone(&version_set))
             }
             Op::Write(_, _, context) => {
@@ -306,7 +293,7 @@ impl Node {
 
     /// Handles a request timeout by retrying. With hinted handoff, each unresponsive owner is replaced by the next
     /// unused node on the ring.
-    pub(super) fn on_timeout(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
+    pub(super) fn on_timeout(&mut self, cx: &mut Cx<'_>, number: u32) {
         let nodes = cx.node_count();
         let is_sloppy = cx.config().hinted_handoff;
         let copies = ring::owner_count(cx.config().replicas, nodes);
@@ -331,16 +318,15 @@ impl Node {
             }
         }
         because(cx, || why::times_out(cx, operation));
-        let missing = operation.places.len() - operation.answers();
-        let missing = i64::try_from(missing).unwrap_or(i64::MAX);
+        let missing = saturating_u32(operation.places.len() - operation.answers());
         let client = ("client", Fact::Process(operation.asked.client));
         trace!(cx, "resend", missing);
-        cx.note(notes::WAITED, &[client, ("missing", Fact::Number(missing))]);
+        cx.note(notes::WAITED, &[client, ("missing", Fact::count(missing))]);
         self.send_requests(cx, number);
     }
 
     /// Finishes an operation. A read repairs the owners that returned stale versions.
-    fn end(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
+    fn end(&mut self, cx: &mut Cx<'_>, number: u32) {
         let versioning = Self::versioning(cx);
         trace!(cx, "finish");
         if let Some(operation) = self.running.get(&number).filter(|_| cx.config().read_repair) {
@@ -357,14 +343,14 @@ impl Node {
         self.forget(cx, number);
     }
 
-    fn forget(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
+    fn forget(&mut self, cx: &mut Cx<'_>, number: u32) {
         self.running.remove(&number);
         cx.cancel_timer(Timer::Patience(number));
     }
 }
 
 /// Passes the markers of [`Versioning::write`], which has no access to the step.
-fn trace_versioning(cx: &Cx<'_, QuorumStore>, versioning: Versioning, mine: &VersionSet, new: &NewVersion) {
+fn trace_versioning(cx: &Cx<'_>, versioning: Versioning, mine: &VersionSet, new: &NewVersion) {
     let Version { at, dot, .. } = new.version;
     match versioning {
         Versioning::LastWriterWins => trace!(cx, "timestamp-version", Fact::Time(at)),

@@ -17,77 +17,77 @@ pub(crate) struct Round {
 }
 
 /// A message between nodes. Each replica of a key has an owner, but a request for it may go to a fallback node.
+///
+/// Sizes on the wire, in bytes: 20 for the frame, 10 per round with its owner, 12 per hash with its position, and 4 per
+/// leaf. For versions, see [`size`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
-#[message(prefix = "quorum-store", kinds = MessageKind, bytes = self.size())]
+#[message(prefix = "quorum-store", kinds = MessageKind)]
 pub(crate) enum Message {
     /// Asks a node to store versions.
-    #[message(filled('W', Circle))]
+    #[message(filled('W', Circle), bytes = 30 + size(kept))]
     Write {
         /// The operation.
         round: Round,
         key: Key,
-        /// The replica's owner.
         owner: ProcessId,
         /// The versions to store.
         kept: Rc<VersionSet>,
     },
     /// Acknowledges that a write is on disk.
-    #[message(hollow('W', Circle))]
+    #[message(hollow('W', Circle), bytes = 30)]
     Ack {
         /// The round of the write.
         round: Round,
-        /// The replica's owner.
         owner: ProcessId,
     },
     /// Requests a node's versions of a key.
-    #[message(filled('R', Square))]
+    #[message(filled('R', Square), bytes = 38)]
     Read {
         /// The operation.
         round: Round,
         key: Key,
-        /// The replica's owner.
         owner: ProcessId,
     },
     /// The response to `Read`.
-    #[message(hollow('R', Square))]
+    #[message(hollow('R', Square), bytes = 30 + size(kept))]
     Response {
         /// The round of the read.
         round: Round,
         key: Key,
-        /// The replica's owner.
         owner: ProcessId,
         /// The stored versions.
         kept: Rc<VersionSet>,
     },
     /// Read repair: a read found newer versions at another replica.
-    #[message(filled('P', Diamond))]
+    #[message(filled('P', Diamond), bytes = 20 + size(kept))]
     Repair {
         key: Key,
         /// The versions to store.
         kept: Rc<VersionSet>,
     },
     /// Hinted handoff: a fallback node delivers the writes that an owner missed.
-    #[message(filled('H', Triangle))]
+    #[message(filled('H', Triangle), bytes = 20 + size(kept))]
     Handoff {
         key: Key,
         /// The versions to store.
         kept: Rc<VersionSet>,
     },
     /// Acknowledges that a handoff is on the owner's disk.
-    #[message(hollow('H', Triangle), name = "HandoffAck", alias = "Taken")]
+    #[message(hollow('H', Triangle), name = "HandoffAck", alias = "Taken", bytes = 20 + size(kept))]
     Taken {
         key: Key,
         /// The versions that were delivered.
         kept: Rc<VersionSet>,
     },
     /// Merkle tree hashes over the keys that both nodes own.
-    #[message(filled('T', Diamond), periodic)]
+    #[message(filled('T', Diamond), bytes = 20 + 12 * hashes.len(), periodic)]
     Compare {
         /// Tree nodes, each with its hash.
         hashes: Vec<(u32, u64)>,
     },
     /// The keys in the ring segments whose hashes differ.
     #[message(filled('E', Diamond), periodic = entries.is_empty())]
+    #[message(bytes = 20 + 4 * leaves.len() + entries.iter().map(|(_, kept)| size(kept)).sum::<usize>())]
     Exchange {
         /// The tree leaves of those segments.
         leaves: Vec<u32>,
@@ -102,34 +102,19 @@ impl Message {
     /// Returns the key and versions that the message carries, or the first if there are several.
     pub(crate) fn kept(&self) -> Option<(Key, &VersionSet)> {
         match self {
-            Self::Write { key, kept: version_set, .. }
-            | Self::Response { key, kept: version_set, .. }
-            | Self::Repair { key, kept: version_set }
-            | Self::Handoff { key, kept: version_set }
-            | Self::Taken { key, kept: version_set } => Some((*key, version_set)),
+            Self::Write { key, kept, .. }
+            | Self::Response { key, kept, .. }
+            | Self::Repair { key, kept }
+            | Self::Handoff { key, kept }
+            | Self::Taken { key, kept } => Some((*key, kept)),
             Self::Exchange { entries, .. } => entries.first().map(|(key, version_set)| (*key, &**version_set)),
             Self::Ack { .. } | Self::Read { .. } | Self::Compare { .. } => None,
         }
     }
+}
 
-    /// Returns the size on the wire in bytes: 20 for the frame, 10 per round with its owner, 12 per hash with its
-    /// position, and 4 per leaf. A version set takes 8 for its key, 10 per vector entry, and 26 per value with its dot
-    /// and timestamp.
-    pub(crate) fn size(&self) -> u32 {
-        let copy =
-            |version_set: &VersionSet| 8 + 10 * version_set.seen.iter().count() + 26 * version_set.versions.len();
-        let bytes = match self {
-            Self::Write { kept: version_set, .. } | Self::Response { kept: version_set, .. } => 10 + copy(version_set),
-            Self::Ack { .. } => 10,
-            Self::Read { .. } => 18,
-            Self::Repair { kept: version_set, .. }
-            | Self::Handoff { kept: version_set, .. }
-            | Self::Taken { kept: version_set, .. } => copy(version_set),
-            Self::Compare { hashes } => 12 * hashes.len(),
-            Self::Exchange { leaves, entries, .. } => {
-                4 * leaves.len() + entries.iter().map(|(_, version_set)| copy(version_set)).sum::<usize>()
-            }
-        };
-        20 + u32::try_from(bytes).unwrap_or(u32::MAX - 20)
-    }
+/// Returns the size of a key's versions: 8 bytes for the key, 10 per vector entry, and 26 per value with its dot and
+/// timestamp.
+fn size(version_set: &VersionSet) -> usize {
+    8 + 10 * version_set.seen.iter().count() + 26 * version_set.versions.len()
 }

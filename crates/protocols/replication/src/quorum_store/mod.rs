@@ -7,7 +7,7 @@
 //! - [`version`] orders and merges versions, and [`op`] defines client operations and contexts.
 //! - [`node`] stores replicas and hints, and `coordinator` runs an operation.
 //! - [`anti_entropy`] repairs the keys that no read repairs, and `tombstones` removes deleted keys.
-//! - [`properties`] and `oracle` check a run, [`mutants`] disables rules, `why` explains, and `view` renders.
+//! - [`properties`] and `oracle` check a run, [`Mutant`] disables rules, `why` explains, and `view` renders.
 //!
 //! Membership changes are not implemented.
 
@@ -15,7 +15,6 @@ pub(crate) mod anti_entropy;
 mod coordinator;
 mod diagram;
 pub(crate) mod message;
-pub(crate) mod mutants;
 pub(crate) mod node;
 mod notes;
 pub(crate) mod op;
@@ -33,20 +32,20 @@ mod view;
 mod why;
 mod write_log;
 
-use consistory_kernel::{Cx, Event, Latency, MS, Parameter, Protocol, Time, choices};
-use consistory_protocol_api::Parameters;
+use consistory_kernel::{Event, Latency, MS, Parameter, Protocol, Time, choices};
+use consistory_protocol_api::{Parameters, mutants};
 use message::Message;
-use mutants::Mutant;
 use node::{Durable, Node};
 use op::Op;
 use properties::Monitor;
 
 consistory_protocol_api::register!(QuorumStore);
 
+type Cx<'a> = consistory_kernel::Cx<'a, QuorumStore>;
+
 /// The maximum replication factor.
 const REPLICAS_MAX: u32 = 9;
 
-/// The protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct QuorumStore;
 
@@ -129,7 +128,6 @@ choices! { Versioning {
     Dotted = "dotted", "quorum-store.versions.dotted";
 } }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     /// The request timeout of the operation with this number.
@@ -139,6 +137,19 @@ pub(crate) enum Timer {
     /// The next anti-entropy round, which also purges expired tombstones.
     Compare,
 }
+
+mutants! { "quorum-store.mutant." {
+    /// A coordinator replies with one response fewer than the quorum.
+    SmallQuorum = "small-quorum" breaks "quorums-meet",
+    /// A node stores every update, even if its own copy is newer.
+    AcceptOlder = "accept-older" breaks "copies-grow",
+    /// A fallback node deletes a hint as soon as it has sent it.
+    DropHints = "drop-hints" breaks "hints-arrive",
+    /// Siblings share one version vector, without dots to distinguish them.
+    ForgetDots = "forget-dots" breaks "true-siblings",
+    /// A coordinator counts a duplicated response twice.
+    CountRepeatedResponses = "count-repeated-responses" breaks "quorums-meet",
+} }
 
 impl Protocol for QuorumStore {
     type Config = Config;
@@ -152,11 +163,11 @@ impl Protocol for QuorumStore {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
+    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
 
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
+    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
         node.step(cx, event);
     }
 

@@ -2,12 +2,11 @@
 
 use super::coordinator::{Completed, Operation};
 use super::message::{Message, Round};
-use super::mutants::Mutant;
 use super::op::Reply;
-use super::value;
 use super::version::{Actor, Version, VersionSet};
+use super::{Cx, Mutant, value};
 use super::{QuorumStore, Timer, Versioning, why};
-use consistory_kernel::{Cx, Event, Fact, Map, Never, ProcessId, Storage, trace};
+use consistory_kernel::{Event, Fact, Map, Never, ProcessId, Storage, trace};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::decisions::because;
 use std::rc::Rc;
@@ -74,14 +73,14 @@ impl Storage for Durable {
                 self.begun.insert(*client, *serial);
                 self.passed = *passed;
             }
-            Write::Copy { key, kept: version_set } if version_set.versions.is_empty() => {
+            Write::Copy { key, kept } if kept.versions.is_empty() => {
                 self.copies.remove(key);
             }
-            Write::Copy { key, kept: version_set } => {
-                self.copies.insert(*key, Rc::clone(version_set));
+            Write::Copy { key, kept } => {
+                self.copies.insert(*key, Rc::clone(kept));
             }
-            Write::Hint { key, owner, kept: Some(version_set) } => {
-                self.hints.insert((*key, *owner), Rc::clone(version_set));
+            Write::Hint { key, owner, kept: Some(kept) } => {
+                self.hints.insert((*key, *owner), Rc::clone(kept));
             }
             Write::Hint { key, owner, kept: None } => {
                 self.hints.remove(&(*key, *owner));
@@ -91,14 +90,13 @@ impl Storage for Durable {
 }
 
 impl Durable {
-    /// Returns the node's replica of a key.
     pub(crate) fn replica(&self, key: Key) -> Rc<VersionSet> {
         self.copies.get(&key).cloned().unwrap_or_default()
     }
 }
 
 /// A running node: an in-memory copy of its durable state, and its volatile state.
-#[derive(Clone, Debug, Hash)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Node {
     /// The in-memory copy of the durable state.
     pub durable: Durable,
@@ -131,15 +129,8 @@ pub(crate) struct StepEffects {
 
 impl Node {
     /// Boots from stable storage. Operations in progress before the crash are lost, and their clients get no reply.
-    pub(super) fn start(cx: &mut Cx<'_, QuorumStore>, durable: &Durable) -> Self {
-        let mut node = Self {
-            durable: durable.clone(),
-            running: Map::new(),
-            answered: Map::new(),
-            operations: 0,
-            anti_entropy_rounds: 0,
-            last: StepEffects::default(),
-        };
+    pub(super) fn start(cx: &mut Cx<'_>, durable: &Durable) -> Self {
+        let mut node = Self { durable: durable.clone(), ..Self::default() };
         trace!(cx, "start");
         // Other replicas may hold dots from the lost disk, and would discard a write that reused one.
         if durable.life == 0 && !cx.is_initial_boot() && !Self::versioning(cx).are_numbered_by_clients() {
@@ -154,8 +145,7 @@ impl Node {
         node
     }
 
-    /// Handles one event.
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, QuorumStore>, event: Event<QuorumStore>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<QuorumStore>) {
         self.last = StepEffects::default();
         match event {
             Event::Message { from, message } => self.on_message(cx, from, message),
@@ -170,17 +160,17 @@ impl Node {
         }
     }
 
-    fn on_message(&mut self, cx: &mut Cx<'_, QuorumStore>, from: ProcessId, message: Message) {
+    fn on_message(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: Message) {
         match message {
-            Message::Write { round, key, owner, kept: version_set } => {
+            Message::Write { round, key, owner, kept } => {
                 trace!(cx, "on-write", from);
                 trace!(cx, "is-owner", owner, cx.me());
                 if owner == cx.me() {
                     trace!(cx, "store-write");
-                    self.store(cx, key, &version_set, (why::STORED, from));
+                    self.store(cx, key, &kept, (why::STORED, from));
                 } else {
                     trace!(cx, "store-hint");
-                    self.store_hint(cx, owner, key, &version_set);
+                    self.store_hint(cx, owner, key, &kept);
                 }
                 trace!(cx, "acknowledge");
                 cx.send(from, Message::Ack { round, owner });
@@ -188,22 +178,22 @@ impl Node {
             Message::Ack { round, owner } => self.on_response(cx, from, round, owner, None),
             Message::Read { round, key, owner } => {
                 trace!(cx, "on-read", from);
-                let version_set = self.known(Self::versioning(cx), key);
-                cx.send(from, Message::Response { round, key, owner, kept: version_set });
+                let kept = self.known(Self::versioning(cx), key);
+                cx.send(from, Message::Response { round, key, owner, kept });
             }
-            Message::Response { round, owner, kept: version_set, .. } => {
-                self.on_response(cx, from, round, owner, Some(version_set));
+            Message::Response { round, owner, kept, .. } => {
+                self.on_response(cx, from, round, owner, Some(kept));
             }
-            Message::Repair { key, kept: version_set } => {
+            Message::Repair { key, kept } => {
                 trace!(cx, "on-repair", from);
-                self.last.repaired = self.store(cx, key, &version_set, (why::REPAIRED, from));
+                self.last.repaired = self.store(cx, key, &kept, (why::REPAIRED, from));
             }
-            Message::Handoff { key, kept: version_set } => {
+            Message::Handoff { key, kept } => {
                 trace!(cx, "on-handoff", from);
-                self.store(cx, key, &version_set, (why::HANDED, from));
-                cx.send(from, Message::Taken { key, kept: version_set });
+                self.store(cx, key, &kept, (why::HANDED, from));
+                cx.send(from, Message::Taken { key, kept });
             }
-            Message::Taken { key, kept: version_set } => self.on_taken(cx, from, key, &version_set),
+            Message::Taken { key, kept } => self.on_taken(cx, from, key, &kept),
             Message::Compare { hashes } => self.on_hashes(cx, from, &hashes),
             Message::Exchange { leaves, entries, is_answer } => {
                 self.on_exchange(cx, from, leaves, &entries, is_answer);
@@ -212,7 +202,7 @@ impl Node {
     }
 
     /// Returns the effective versioning scheme, which the `ForgetDots` mutant changes.
-    pub(super) fn versioning(cx: &Cx<'_, QuorumStore>) -> Versioning {
+    pub(super) fn versioning(cx: &Cx<'_>) -> Versioning {
         match cx.config().versions {
             Versioning::Dotted if cx.has_mutant(Mutant::ForgetDots) => Versioning::Server,
             versioning => versioning,
@@ -231,7 +221,7 @@ impl Node {
     /// Merges versions into the local replica. If that changes it, records the note `note_key` and returns `true`.
     pub(super) fn store(
         &mut self,
-        cx: &mut Cx<'_, QuorumStore>,
+        cx: &mut Cx<'_>,
         key: Key,
         version_set: &Rc<VersionSet>,
         (note_key, from): (&'static str, ProcessId),
@@ -262,7 +252,7 @@ impl Node {
     }
 
     /// Stores a hint for an unresponsive owner.
-    fn store_hint(&mut self, cx: &mut Cx<'_, QuorumStore>, owner: ProcessId, key: Key, version_set: &Rc<VersionSet>) {
+    fn store_hint(&mut self, cx: &mut Cx<'_>, owner: ProcessId, key: Key, version_set: &Rc<VersionSet>) {
         let versioning = Self::versioning(cx);
         let before = self.durable.hints.get(&(key, owner)).cloned().unwrap_or_default();
         if versioning.covers(&before, version_set) {
@@ -279,15 +269,14 @@ impl Node {
         }
     }
 
-    fn schedule_handoff(&self, cx: &mut Cx<'_, QuorumStore>) {
+    fn schedule_handoff(&self, cx: &mut Cx<'_>) {
         if !self.durable.hints.is_empty() {
-            let timeout = cx.config().patience;
-            cx.set_timer(Timer::Handoff, timeout..=timeout);
+            cx.set_timer_after(Timer::Handoff, cx.config().patience);
         }
     }
 
     /// Sends each hint to its owner. Repeats until all are acknowledged.
-    fn hand_off(&mut self, cx: &mut Cx<'_, QuorumStore>) {
+    fn hand_off(&mut self, cx: &mut Cx<'_>) {
         let hints: Vec<_> = self.durable.hints.iter().map(|(id, version_set)| (*id, Rc::clone(version_set))).collect();
         trace!(cx, "hand-off", hints.len());
         for ((key, owner), version_set) in hints {
@@ -303,7 +292,7 @@ impl Node {
     }
 
     /// Deletes a hint that its owner has acknowledged, unless newer versions were added in the meantime.
-    fn on_taken(&mut self, cx: &mut Cx<'_, QuorumStore>, owner: ProcessId, key: Key, version_set: &VersionSet) {
+    fn on_taken(&mut self, cx: &mut Cx<'_>, owner: ProcessId, key: Key, version_set: &VersionSet) {
         trace!(cx, "on-taken", owner);
         let Some(hint) = self.durable.hints.get(&(key, owner)) else { return };
         trace!(cx, "covers-hint");
@@ -318,9 +307,8 @@ impl Node {
         }
     }
 
-    pub(super) fn persist(&mut self, cx: &mut Cx<'_, QuorumStore>, write: Write) {
-        self.durable.write(&write);
-        cx.persist(write);
+    pub(super) fn persist(&mut self, cx: &mut Cx<'_>, write: Write) {
+        cx.apply_and_persist(&mut self.durable, write);
     }
 
     /// Returns the id of the operation with this number in the current incarnation.
@@ -329,7 +317,7 @@ impl Node {
     }
 
     /// Returns the actor under which this node numbers writes.
-    pub(super) fn actor(&self, cx: &Cx<'_, QuorumStore>) -> Actor {
+    pub(super) fn actor(&self, cx: &Cx<'_>) -> Actor {
         Actor { process: cx.me(), life: self.epoch() }
     }
 
@@ -338,12 +326,12 @@ impl Node {
     }
 
     /// Returns the counter above which this node numbers writes, whatever their key.
-    pub(super) fn counter_floor(&self, cx: &Cx<'_, QuorumStore>) -> u32 {
+    pub(super) fn counter_floor(&self, cx: &Cx<'_>) -> u32 {
         self.durable.begun.get(&cx.me()).copied().unwrap_or(0)
     }
 
     /// Records the epoch in which this node numbers writes, and the counter above which it does.
-    pub(super) fn persist_numbering(&mut self, cx: &mut Cx<'_, QuorumStore>, epoch: u32, counter_floor: u32) {
+    pub(super) fn persist_numbering(&mut self, cx: &mut Cx<'_>, epoch: u32, counter_floor: u32) {
         self.persist(cx, Write::Begin { client: cx.me(), serial: counter_floor, passed: epoch });
     }
 }

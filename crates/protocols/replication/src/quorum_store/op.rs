@@ -16,7 +16,6 @@ use std::rc::Rc;
 /// An operation on a key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Op {
-    /// Reads a key.
     Read(Key),
     /// Writes a value, with the context that the client has seen for the key, or [deletes](Op::delete) the key.
     Write(Key, i64, Context),
@@ -24,7 +23,8 @@ pub(crate) enum Op {
 
 impl Operation for Op {
     type Reply = Reply;
-    type Memory = ClientContexts;
+    /// A client's context for each key. It is sent with the next write, which supersedes exactly the versions in it.
+    type Memory = Map<Key, Context>;
 
     /// Generates an operation on the key with this number. Returns `None` for kinds that the store does not support.
     fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
@@ -35,14 +35,18 @@ impl Operation for Op {
         }
     }
 
-    fn remember(&self, reply: &Reply, memory: &mut ClientContexts) {
-        memory.update(self, reply);
+    fn remember(&self, reply: &Reply, contexts: &mut Self::Memory) {
+        let seen = match reply {
+            Reply::Read(version_set) => &version_set.seen,
+            Reply::Written(seen) => seen,
+        };
+        contexts.entry(self.key()).or_default().join(seen);
     }
 
-    fn recall(&mut self, memory: &ClientContexts) {
+    fn recall(&mut self, contexts: &Self::Memory) {
         if let Self::Write(key, _, context) = self {
             let marks = [DELETION, RETURNING].into_iter().filter(|mark| context.has_mark(*mark));
-            *context = marks.fold(memory.context(*key), Context::marked);
+            *context = marks.fold(contexts.get(key).cloned().unwrap_or_default(), Context::marked);
         }
     }
 }
@@ -105,26 +109,6 @@ pub(super) fn content(version: &Version) -> String {
 fn join<'a>(versions: impl Iterator<Item = &'a Version>) -> String {
     let contents: Vec<String> = versions.map(content).collect();
     if contents.is_empty() { "∅".to_owned() } else { contents.join(" | ") }
-}
-
-/// A client's context for each key. It is sent with the next write, which supersedes exactly the versions in it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct ClientContexts(Map<Key, Context>);
-
-impl ClientContexts {
-    /// Merges the context of a reply.
-    pub(crate) fn update(&mut self, op: &Op, reply: &Reply) {
-        let seen = match reply {
-            Reply::Read(version_set) => &version_set.seen,
-            Reply::Written(seen) => seen,
-        };
-        self.0.entry(op.key()).or_default().join(seen);
-    }
-
-    /// Returns the context of a key.
-    pub(crate) fn context(&self, key: Key) -> Context {
-        self.0.get(&key).cloned().unwrap_or_default()
-    }
 }
 
 impl ClientOp for Op {

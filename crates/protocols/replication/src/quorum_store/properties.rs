@@ -147,10 +147,7 @@ impl Observer<QuorumStore> for Monitor {
 impl Monitor {
     /// Returns the keys that were ever stored, sorted.
     pub(crate) fn keys(&self) -> impl Iterator<Item = Key> {
-        let mut keys: Vec<Key> = self.copies.keys().map(|(_, key)| *key).collect();
-        keys.sort_unstable();
-        keys.dedup();
-        keys.into_iter()
+        self.copies.keys().map(|(_, key)| *key).collect::<Set<Key>>().into_iter()
     }
 
     /// Checks a property at the node that has taken the step. If it fails, records the versions of the key that were
@@ -326,9 +323,7 @@ impl Monitor {
     fn on_written(&mut self, world: &View<'_>, done: &Completed, report: &mut MonitorReport) {
         let versioning = world.config.versions;
         let copies = owner_count(world);
-        let client = done.asked.client;
-        let serial = done.asked.serial;
-        let key = done.asked.op.key();
+        let (client, serial, key) = (done.asked.client, done.asked.serial, done.asked.op.key());
         self.written_at.0.insert(key, world.time);
         let acknowledged = Rc::make_mut(self.acknowledged.entry(key).or_default());
         acknowledged.resize(copies + 1, VersionSet::default());

@@ -1,11 +1,11 @@
 //! Describes the quorum store to the registry: defaults, notes on settings, conditions and metrics.
 
-use super::mutants::Mutant;
-use super::value;
 use super::version::VersionSet;
 use super::{Config, Fanout, QuorumStore, Versioning, oracle, properties, ring};
+use super::{Mutant, value};
 use consistory_kernel::{ProcessId, Set, Setup, World};
 use consistory_protocol_api::blocks::kv::Key;
+use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::capabilities::Testing;
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::SampledMetric;
@@ -117,9 +117,9 @@ impl Spec for QuorumStore {
     }
 
     fn eventually(world: &World<Self>, property: usize) -> bool {
-        match property {
-            property if property == usize::from(properties::PROGRESS) => is_quiet(world),
-            property if property == usize::from(properties::AGREEMENT) => is_agreed(world),
+        match u8::try_from(property) {
+            Ok(properties::PROGRESS) => is_quiet(world),
+            Ok(properties::AGREEMENT) => is_agreed(world),
             _ => false,
         }
     }
@@ -133,8 +133,7 @@ impl Spec for QuorumStore {
 
 /// Returns whether no running node has a pending operation or a hint.
 fn is_quiet(world: &World<QuorumStore>) -> bool {
-    let observation = world.observation(ProcessId(0));
-    observation.up().all(|(_, node)| node.running.is_empty() && node.durable.hints.is_empty())
+    alive(world).all(|(_, node)| node.running.is_empty() && node.durable.hints.is_empty())
 }
 
 /// Returns whether all running nodes that own or store a key have the same versions.
@@ -145,10 +144,9 @@ fn is_agreed(world: &World<QuorumStore>) -> bool {
     if ring::owner_count(replicas, node_count) == 1 {
         return true;
     }
-    let observation = world.observation(ProcessId(0));
     world.monitor().keys().all(|key| {
         let is_owner = |id| ring::owners(key, replicas, node_count).any(|owner| owner == id);
-        let holders = observation.up().filter(|(id, node)| is_owner(*id) || node.durable.copies.contains_key(&key));
+        let holders = alive(world).filter(|(id, node)| is_owner(*id) || node.durable.copies.contains_key(&key));
         let mut copies = holders.map(|(_, node)| node.durable.replica(key));
         let first = copies.next();
         copies.all(|copy| Some(copy) == first)

@@ -74,10 +74,8 @@ fn predicted(config: &Config, network: &Latency, copies: usize, trials: u64) -> 
             order.into_iter().take(quorum as usize)
         };
         let acknowledged = first(config.write_quorum, 0).next_back().map_or(0, |(time, _)| time);
-        first(config.read_quorum, 2)
-            .map(|(_, copy)| times[copy][0].saturating_sub(acknowledged + times[copy][2]))
-            .min()
-            .unwrap_or(0)
+        let stale_for = |(_, copy): (Time, usize)| times[copy][0].saturating_sub(acknowledged + times[copy][2]);
+        first(config.read_quorum, 2).map(stale_for).min().unwrap_or(0)
     };
     (0..trials).map(trial).collect()
 }
@@ -94,10 +92,8 @@ pub(super) fn widgets(world: &World<QuorumStore>) -> Vec<Widget> {
         return vec![behind(world, copies as u64)];
     }
     let offer = |(name, [write, other]): (_, [&str; 2])| {
-        (
-            name,
-            format!("set write_latency={write} ack_latency={other} request_latency={other} response_latency={other}"),
-        )
+        let others = format!("ack_latency={other} request_latency={other} response_latency={other}");
+        (name, format!("set write_latency={write} {others}"))
     };
     vec![chart(world, copies).into_widget(), Widget::Offers(FITS.map(offer).into())]
 }
@@ -143,13 +139,11 @@ fn behind(world: &World<QuorumStore>, copies: u64) -> Widget {
     let all = ways(copies);
     let from =
         |versions: u32| world.monitor().behind.iter().skip(versions as usize).copied().map(u64::from).sum::<u64>();
-    let row = |versions| Field {
-        name: text!("quorum-store.says.behind", count = number(versions)),
-        value: text!(
-            "quorum-store.says.against",
-            measured = percent(1_000 * from(versions) / from(0).max(1)),
-            theory = percent(1_000 * missing.pow(versions) / all.pow(versions))
-        ),
+    let row = |versions| {
+        let measured = percent(1_000 * from(versions) / from(0).max(1));
+        let theory = percent(1_000 * missing.pow(versions) / all.pow(versions));
+        let name = text!("quorum-store.says.behind", count = number(versions));
+        Field { name, value: text!("quorum-store.says.against", measured, theory) }
     };
     Widget::Figures((1..=3).map(row).collect())
 }

@@ -3,8 +3,7 @@
 
 use super::node::{Node, Write};
 use super::version::VersionSet;
-use super::{QuorumStore, why};
-use consistory_kernel::Cx;
+use super::{Cx, why};
 use consistory_protocol_api::decisions::because;
 use std::rc::Rc;
 
@@ -14,7 +13,7 @@ const RETENTION_INTERVALS: u64 = 10;
 
 impl Node {
     /// Removes the keys whose tombstones have expired.
-    pub(super) fn purge(&mut self, cx: &mut Cx<'_, QuorumStore>) {
+    pub(super) fn purge(&mut self, cx: &mut Cx<'_>) {
         let expired = self.durable.copies.iter().filter(|(_, version_set)| is_expired(cx, version_set));
         let expired: Vec<_> = expired.map(|(key, version_set)| (*key, version_set.seen.last(self.actor(cx)))).collect();
         for (key, counter) in expired {
@@ -34,7 +33,7 @@ impl Node {
 ///
 /// The retention counts from the tombstone's timestamp. If it counted from its arrival, replicas would keep restoring
 /// each other's tombstones.
-pub(super) fn is_expired(cx: &Cx<'_, QuorumStore>, version_set: &VersionSet) -> bool {
+pub(super) fn is_expired(cx: &Cx<'_>, version_set: &VersionSet) -> bool {
     let retention = RETENTION_INTERVALS * cx.config().anti_entropy;
     let tombstone = version_set.newest().filter(|_| version_set.is_deleted());
     tombstone.is_some_and(|tombstone| tombstone.at.saturating_add(retention) <= cx.now())

@@ -1,9 +1,9 @@
 //! Versions of a key and how replicas merge: three schemes that track causality, and last-writer-wins.
 
 use super::Versioning;
-use consistory_kernel::{Digest, Map, ProcessId, Time};
+use consistory_kernel::{Map, ProcessId, Time};
+use consistory_protocol_api::blocks::applied_log::digest_of;
 use core::cmp::Reverse;
-use core::hash::Hash;
 use std::rc::Rc;
 
 /// The owner of a version vector entry: a client or a server.
@@ -119,9 +119,7 @@ impl Version {
 }
 
 fn tombstone_value(at: Time, dot: Dot) -> i64 {
-    let mut digest = Digest::default();
-    (at, dot).hash(&mut digest);
-    digest.value().cast_signed()
+    digest_of(&(at, dot)).cast_signed()
 }
 
 /// A version that is about to be written, with its writer's context.

@@ -5,7 +5,7 @@ use super::message::Message;
 use super::node::{Durable, Node};
 use super::op::{Op, content, contents};
 use super::value;
-use super::version::{Actor, Context, Version, VersionSet};
+use super::version::{Actor, Context, Dot, Version, VersionSet};
 use super::{QuorumStore, Timer, Versioning, diagram, why};
 use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::cards::{
@@ -36,6 +36,7 @@ impl Render for QuorumStore {
             Some(Op::Read(_)) => ("quorum-store.role.reads", Emphasis::Strong),
             Some(Op::Write(..)) => ("quorum-store.role.writes", Emphasis::Strong),
         };
+        let copies = replica_table(node).map(|(key, version_set)| data_field(key, contents(version_set)));
         let hints = node.durable.hints.iter().map(|((key, owner), version_set)| {
             data_field(format!("{key} → {}", process_name(world.node_count(), *owner)), contents(version_set))
         });
@@ -47,10 +48,7 @@ impl Render for QuorumStore {
             // The responses so far, against the quorum.
             dots: operation.map(|operation| dots(world, operation)),
             strip: strip(world, node),
-            fields: replica_table(node)
-                .map(|(key, version_set)| data_field(key, contents(version_set)))
-                .chain(hints)
-                .collect(),
+            fields: copies.chain(hints).collect(),
             ..plain_card(world, id, role, emphasis)
         }
     }
@@ -117,10 +115,8 @@ impl Render for QuorumStore {
         for operation in node.running.values() {
             let client = process_name(world.node_count(), operation.asked.client);
             let answers = format!("{}/{}", operation.answers(), operation.places.len());
-            fields.push(field(
-                "quorum-store.field.coordinates",
-                format!("{client} {} ({answers})", operation.asked.op.text()),
-            ));
+            let op = operation.asked.op.text();
+            fields.push(field("quorum-store.field.coordinates", format!("{client} {op} ({answers})")));
         }
         if let Some(timer) = timer(world, id) {
             fields.push(time_field("quorum-store.timer.patience", "quorum-store.at_time", timer.fires_at));
@@ -133,29 +129,24 @@ impl Render for QuorumStore {
     fn board(world: &World<Self>) -> Option<Board> {
         let held = |id| {
             let Some(disk) = world.disk(id) else { return Vec::new() };
-            let own = disk.copies.iter().flat_map(|(key, version_set)| {
-                let value = |version| Cell::new(content(version), tone(version), written(version));
-                let title = Text::key("quorum-store.field.vector");
+            let mut cells = Vec::new();
+            for (&key, version_set) in &disk.copies {
+                for (version, _) in &version_set.versions {
+                    cells.push((key, Cell::new(content(version), tone(version), written(version))));
+                }
                 let entries = vector_entries(world, version_set).join(" ");
-                let vector = (!entries.is_empty()).then(|| Cell::new(format!("[{entries}]"), Tone::Neutral, title));
-                version_set
-                    .versions
-                    .iter()
-                    .map(move |(version, _)| value(version))
-                    .chain(vector)
-                    .map(|cell| (*key, cell))
-            });
-            own.chain(
-                disk.hints
-                    .iter()
-                    .map(|((key, owner), version_set)| (*key, hint(&contents(version_set), *owner, version_set))),
-            )
-            .collect()
+                if !entries.is_empty() {
+                    let title = Text::key("quorum-store.field.vector");
+                    cells.push((key, Cell::new(format!("[{entries}]"), Tone::Neutral, title)));
+                }
+            }
+            for (&(key, owner), version_set) in &disk.hints {
+                cells.push((key, hint(&contents(version_set), owner, version_set)));
+            }
+            cells
         };
-        Some(Board {
-            exhibits: super::staleness::widgets(world),
-            ..replica_table::board("quorum-store.says.board", world.node_count(), &held)
-        })
+        let board = replica_table::board("quorum-store.says.board", world.node_count(), &held);
+        Some(Board { exhibits: super::staleness::widgets(world), ..board })
     }
 }
 
@@ -193,9 +184,7 @@ fn hint_cells(disk: &Durable) -> impl Iterator<Item = Cell> {
 }
 
 fn badge(node: &Node) -> Text {
-    let Some((key, version_set)) = latest(node) else {
-        return Text::plain("");
-    };
+    let Some((key, version_set)) = latest(node) else { return Text::plain("") };
     let mut values: Vec<String> = version_set.versions.iter().map(|(version, _)| content(version)).collect();
     if values.len() > BADGE_VALUES_MAX {
         values.truncate(BADGE_VALUES_MAX - 1);
@@ -235,9 +224,8 @@ fn value_fields(key: Key, version_set: &VersionSet) -> Vec<Field> {
 
 /// Describes when a version was written, and by which actor.
 fn written(version: &Version) -> Text {
-    let at = text!("quorum-store.written_at", time = Arg::Time(version.at));
-    let at = at.with("value", Arg::Plain(content(version))).with("node", actor_name(version.dot.actor));
-    at.with("number", Arg::Number(version.dot.number.into()))
+    let (time, Dot { actor, number }) = (Arg::Time(version.at), version.dot);
+    text!("quorum-store.written_at", time, value = content(version), node = actor_name(actor), number)
 }
 
 /// Formats the entries of a version vector, as in `n1:2`. There are none under last-writer-wins, which ignores them.
@@ -253,19 +241,13 @@ pub(super) fn vector_entries(world: &World<QuorumStore>, version_set: &VersionSe
 
 /// Returns the inspector field of a version vector, or `None` if it has no entries.
 fn vector_field(context: &Context) -> Option<Field> {
-    let entry = |(actor, number): (Actor, u32)| {
-        text!("quorum-store.vector.entry", node = actor_name(actor), number = Arg::Number(number.into()))
-    };
-    let entries = context.iter().map(entry).reduce(|first, second| {
-        let list = text!("quorum-store.vector.list", first);
-        list.with("second", Arg::Text(Box::new(second)))
-    })?;
+    let entry = |(actor, number): (Actor, u32)| text!("quorum-store.vector.entry", node = actor_name(actor), number);
+    let entries = context.iter().map(entry).reduce(|first, second| text!("quorum-store.vector.list", first, second))?;
     Some(text_field("quorum-store.field.vector", entries))
 }
 
-fn actor_name(actor: Actor) -> Arg {
-    let name = text!("quorum-store.vector.actor", node = actor.process);
-    Arg::Text(Box::new(name.with("epoch", Arg::Plain(epoch_suffix(actor)))))
+fn actor_name(actor: Actor) -> Text {
+    text!("quorum-store.vector.actor", node = actor.process, epoch = epoch_suffix(actor))
 }
 
 /// Returns what distinguishes the actor of a node that has lost its disk: the last digits of its epoch.

@@ -4,9 +4,9 @@ use super::coordinator::{Operation, ReplicaRequest};
 use super::node::Node;
 use super::op::{Op, content, contents, values};
 use super::version::{Version, VersionSet};
-use super::{QuorumStore, Versioning, ring};
+use super::{Cx, QuorumStore, Versioning, ring};
 use crate::holdings::{ITEMS_MAX, assignment, holdings, with_losses};
-use consistory_kernel::{Cx, NodeSet, ProcessId, World};
+use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::decisions::{Decision, listed};
@@ -24,13 +24,13 @@ pub(super) fn data(world: &World<QuorumStore>) -> Option<Text> {
     with_losses(holdings(world.node_count(), &items), world.monitor().lost_updates)
 }
 
-pub(super) fn coordinates(cx: &Cx<'_, QuorumStore>, operation: &Operation) -> Decision {
+pub(super) fn coordinates(cx: &Cx<'_>, operation: &Operation) -> Decision {
     let text = about("quorum-store.why.coordinates", cx, operation).with("asked", listed(pending(operation).nodes()));
     for_operation(Decision::cause(text), operation).awaiting(pending(operation).nodes())
 }
 
 /// The coordinator has enough responses to reply to the client.
-pub(super) fn responds(cx: &Cx<'_, QuorumStore>, operation: &Operation) -> Decision {
+pub(super) fn responds(cx: &Cx<'_>, operation: &Operation) -> Decision {
     let config = cx.config();
     let count = ring::owner_count(config.replicas, cx.node_count());
     let [read, write] = [config.read_quorum, config.write_quorum].map(|quorum| count.min(quorum as usize));
@@ -65,7 +65,7 @@ pub(super) fn responds(cx: &Cx<'_, QuorumStore>, operation: &Operation) -> Decis
 }
 
 /// The coordinator sends its requests again, to owners or to the fallback nodes that it has just chosen.
-pub(super) fn times_out(cx: &Cx<'_, QuorumStore>, operation: &Operation) -> Decision {
+pub(super) fn times_out(cx: &Cx<'_>, operation: &Operation) -> Decision {
     let silent = select(operation, |replica| replica.answer.is_none().then_some(replica.owner));
     let fallbacks = pending(operation) - silent;
     let is_partial = operation.version.is_some() && !operation.is_answered && operation.answers() > 0;
@@ -88,12 +88,7 @@ pub(super) const HANDED: &str = "quorum-store.handed";
 pub(super) const COMPARED: &str = "quorum-store.compared";
 
 /// A node replaces its versions `old` with `new`. `note` says how they have reached it.
-pub(super) fn stores(
-    cx: &Cx<'_, QuorumStore>,
-    key: Key,
-    [old, new]: [&VersionSet; 2],
-    (note, from): (&str, ProcessId),
-) -> Decision {
+pub(super) fn stores(cx: &Cx<'_>, key: Key, [old, new]: [&VersionSet; 2], (note, from): (&str, ProcessId)) -> Decision {
     let text = |word| text!(word, old = stored(key, old), new = stored(key, new), from);
     let by_timestamp = cx.config().versions == Versioning::LastWriterWins;
     let word = match note {
@@ -114,13 +109,13 @@ pub(super) fn stores(
 }
 
 /// Under last-writer-wins, a node keeps its version, which has a later timestamp than an arriving write.
-pub(super) fn discards(cx: &Cx<'_, QuorumStore>, key: Key, kept: &Version, write: &Version) -> Decision {
+pub(super) fn discards(cx: &Cx<'_>, key: Key, kept: &Version, write: &Version) -> Decision {
     let [old, new] = [kept, write].map(|version| assignment(key, &content(version)));
     let text = text!("quorum-store.why.discards", old, new, kept = Arg::Time(kept.at), time = Arg::Time(write.at));
     Decision::step(text).on_card().sets((Some(cx.me()), Some(kept)))
 }
 
-pub(super) fn purges(cx: &Cx<'_, QuorumStore>, key: Key) -> Decision {
+pub(super) fn purges(cx: &Cx<'_>, key: Key) -> Decision {
     Decision::step(text!("quorum-store.why.purges", key = key.to_string())).on_card().sets((cx.me(), key))
 }
 
@@ -141,7 +136,7 @@ fn stored(key: Key, version_set: &VersionSet) -> Text {
 }
 
 /// Returns a sentence with an operation, its quorum and the nodes that have responded.
-fn about(key: &'static str, cx: &Cx<'_, QuorumStore>, operation: &Operation) -> Text {
+fn about(key: &'static str, cx: &Cx<'_>, operation: &Operation) -> Text {
     let letter = if operation.version.is_some() { 'W' } else { 'R' };
     let quorum = format!("{letter} = {}", operation.quorum(cx.config()));
     text!(key, operation = operation.asked.op.caption(), quorum, nodes = listed(responders(operation).nodes()))

@@ -223,11 +223,8 @@ fn proposal_event(id: ProcessId, log: &Log, proposal: Proposal, at: LanePoint, t
     let chip = Chip::new(text.clone()).tone(request_tone(proposal.request)).named(text).tag(tag);
     let chip = chip.or_shorter(sequence_text(proposal.sequence));
     let is_committed = log.slot(proposal.sequence).committed.is_some_and(|certificate| certificate.subject == proposal);
-    let event = LaneEvent::new(
-        DrawnEntry::key(id, proposal.sequence),
-        at,
-        if is_committed { chip.solid() } else { chip.dashed() },
-    );
+    let chip = if is_committed { chip.solid() } else { chip.dashed() };
+    let event = LaneEvent::new(DrawnEntry::key(id, proposal.sequence), at, chip);
     event.subject(Subject::Entry(id, proposal.sequence.into()))
 }
 

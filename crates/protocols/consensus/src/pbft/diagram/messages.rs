@@ -98,11 +98,9 @@ impl Focus<'_> {
                 && flight.to != self.primary()
                 && self.view_change_senders(flight.to).is_none()
         };
-        let minor_flights = self
-            .world
-            .flights()
-            .filter(|flight| !self.is_shown(flight) || is_early_commit(flight) || is_view_change_without_seat(flight));
-        minor_flights.map(|flight| flight.id).collect()
+        let is_minor =
+            |flight| !self.is_shown(flight) || is_early_commit(flight) || is_view_change_without_seat(flight);
+        self.world.flights().filter(|flight| is_minor(flight)).map(|flight| flight.id).collect()
     }
 
     /// Returns whether a replica is Byzantine and the figure is in the prepare phase. A Byzantine replica sends its
@@ -146,10 +144,8 @@ impl Focus<'_> {
         loss: Option<Loss>,
     ) -> Option<LaneMessage> {
         let record = step.record;
-        let message_kind = record.detail;
-        let sender = record.peer;
-        let receiver = record.actor;
-        let column = Column::of_kind(message_kind)?;
+        let (sender, receiver) = (record.peer, record.actor);
+        let column = Column::of_kind(record.detail)?;
         let arrow = |stroke| self.arrow(column, sender, receiver, stroke);
         if let Some(loss) = loss {
             // The step does not say which round the lost message belonged to, so we rely on two clues. The first is

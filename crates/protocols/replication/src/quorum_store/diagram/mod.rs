@@ -12,12 +12,12 @@ mod evidence;
 pub(super) use evidence::violation;
 
 use super::coordinator::ReplicaRequest;
-use super::message::{Message, MessageKind, Round};
+use super::message::{Message, MessageKind};
 use super::notes;
 use super::op::{Op, Reply, contents, values};
 use super::version::{Version, VersionSet};
 use super::{QuorumStore, Versioning, ring, value, view};
-use consistory_kernel::{NodeSet, Payload, ProcessId, World};
+use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{named, named_list, plain_label};
 use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number};
@@ -27,7 +27,6 @@ use consistory_protocol_api::internal::store_rows;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Arrow, Bracket, Chip, Coordinator, Diagram, Replicas, Stroke};
 use consistory_scene::{Arg, Text, Tone, text};
-use std::rc::Rc;
 
 /// The notes that start a write.
 const WRITES: &[&str] = &[notes::WRITE_BEGUN, notes::DELETE_BEGUN];
@@ -73,8 +72,8 @@ impl<'a> Shown<'a> {
         // The notes are listed from the latest, so `find` returns the last operation.
         let last_start =
             |note_ids: &[&str]| starts().find(|note| note_ids.contains(&note.key) && key_of(note) == Some(key));
-        let write = last_start(WRITES).map(|start| follow(cx, start, key));
-        let read = last_start(&[notes::READ_BEGUN]).map(|start| follow(cx, start, key));
+        let write = last_start(WRITES).map(|start| follow(cx, start));
+        let read = last_start(&[notes::READ_BEGUN]).map(|start| follow(cx, start));
         let read = read.filter(|read| write.as_ref().is_none_or(|write| !read.precedes(write)));
         let owners = ring::owners(key, world.config().replicas, world.node_count()).collect();
         let undeleted = write.as_ref().map_or_else(Vec::new, |write| undeleted(world, key, write));
@@ -102,16 +101,10 @@ fn is_start(note: &PastNote<'_>) -> bool {
 }
 
 /// Returns the read or the write that a note starts.
-fn follow<'a>(cx: &DiagramContext<'a, QuorumStore>, start: PastNote<'a>, key: Key) -> Phase<'a> {
-    // Only the kind of the response matters, so its round and owner are placeholders.
-    let round = Round { life: 0, number: 0 };
-    let owner = start.actor();
-    let (response, ends) = if start.key == notes::READ_BEGUN {
-        (Message::Response { round, key, owner, kept: Rc::default() }, READ_ENDS)
-    } else {
-        (Message::Ack { round, owner }, WRITE_ENDS)
-    };
-    Phase::follow(cx, start, Trace { response: response.kind(), retry: Some(notes::WAITED), ends })
+fn follow<'a>(cx: &DiagramContext<'a, QuorumStore>, start: PastNote<'a>) -> Phase<'a> {
+    let is_read = start.key == notes::READ_BEGUN;
+    let (response, ends) = if is_read { (MessageKind::Response, READ_ENDS) } else { (MessageKind::Ack, WRITE_ENDS) };
+    Phase::follow(cx, start, Trace { response: response as u8, retry: Some(notes::WAITED), ends })
 }
 
 /// Returns all versions in the result of a completed read. The read's note has only the last sibling, so the versions
@@ -228,7 +221,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
 fn operation(cx: &DiagramContext<'_, QuorumStore>, start: PastNote<'_>) -> Option<(Operation, Vec<Arrow>)> {
     let node = start.actor();
     let key = key_of(&start)?;
-    let phase = follow(cx, start, key);
+    let phase = follow(cx, start);
     let [_, read_size, write_size] = sizes(cx.world);
     let chip = if start.key == notes::READ_BEGUN {
         let pending = Chip::new(quorum_diagram::reads(node, key)).tone(Tone::Client).tag(phase.progress(read_size));
@@ -266,8 +259,7 @@ fn responses(world: &World<QuorumStore>, phase: &Phase<'_>, figure: &Coordinator
         let Some(returned_versions) = returned_versions else { return Some(arrow) };
         Some(arrow.label(Chip::plain(contents(returned_versions)).tone(tone).solid()))
     };
-    let requests_to_replicas = &operation.places;
-    requests_to_replicas.iter().filter_map(arrow).collect()
+    operation.places.iter().filter_map(arrow).collect()
 }
 
 /// Shows what a completed read returned. With last-writer-wins, it also shows the winning timestamp.

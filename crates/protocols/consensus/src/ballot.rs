@@ -1,4 +1,4 @@
-//! Ballots, also called proposal numbers.
+//! Ballots, also called proposal numbers, of Paxos and Multi-Paxos.
 
 use consistory_kernel::ProcessId;
 
@@ -9,16 +9,16 @@ pub(crate) struct Ballot {
     /// The round, from 1. It is compared first.
     pub round: u32,
     /// The node that may propose in it.
-    pub node: ProcessId,
+    pub proposer: ProcessId,
 }
 
 impl Ballot {
-    /// The ballot that is lower than every real one.
-    pub(crate) const NONE: Self = Self { round: 0, node: ProcessId(0) };
+    /// The ballot that is lower than every real one: an acceptor's initial promise.
+    pub(crate) const NONE: Self = Self { round: 0, proposer: ProcessId(0) };
 
-    /// Returns the ballot's node, or `None` for [`Ballot::NONE`].
-    pub(super) fn owner(self) -> Option<ProcessId> {
-        (self != Self::NONE).then_some(self.node)
+    /// Returns the ballot's proposer, or `None` for [`Ballot::NONE`].
+    pub(crate) fn owner(self) -> Option<ProcessId> {
+        (self != Self::NONE).then_some(self.proposer)
     }
 }
 

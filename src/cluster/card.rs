@@ -1,6 +1,7 @@
 //! A node's card.
 
-use super::face::face;
+use super::diagram::face;
+use super::processes::Processes;
 use crate::browser::focus;
 use crate::store::Store;
 use crate::ui::byzantine::offers_behaviours;
@@ -16,41 +17,29 @@ use yew::prelude::*;
 /// Opens a node's menu next to the clicked button.
 type OnMore = Callback<(ProcessId, Element)>;
 
-/// The position and interaction state of a card.
-pub(crate) struct CardState {
-    /// The bounding box.
-    pub(crate) rect: Rect,
-    pub(crate) selected: bool,
-    /// Whether it is being dragged.
-    pub(crate) dragged: bool,
-    /// Whether it is in the tab order.
-    pub(crate) tab_stop: bool,
-    /// The width of the cluster view, in CSS pixels.
-    pub(crate) view_width: f64,
-    /// The user's font size relative to the default.
-    pub(crate) scale: f64,
-}
-
 /// Renders a node's card with its action buttons. The last button opens the menu of further actions.
-pub(crate) fn node_card(store: &Store, card: &Card, state: &CardState, face: Html, on_more: &OnMore) -> Html {
-    let rect = state.rect;
+pub(super) fn node_card(processes: &Processes<'_>, card: &Card, rect: Rect, on_more: &OnMore) -> Html {
+    let Processes { store, figure, selected, dragged, tab_stop, .. } = *processes;
+    let offset = dragged.filter(|(id, _)| *id == card.id).map(|(_, offset)| offset);
+    let rect = offset.map_or(rect, |offset| rect.translated(offset));
     let class = classes!(
         "card",
         status_classes(card),
-        state.selected.then_some("card-selected"),
-        state.dragged.then_some("card-dragged")
+        (selected == Some(card.id)).then_some("card-selected"),
+        offset.is_some().then_some("card-dragged")
     );
-    let buttons_class = actions_class(rect.scaled(1.0 / state.scale), state.view_width / state.scale);
+    let scale = figure.layout.font_scale();
+    let buttons_class = actions_class(rect.scaled(1.0 / scale), figure.layout.width / scale);
     html! {
         <article
             key={card.id.0}
             {class}
             ~style={style_of(rect)}
             data-process={card.id.0.to_string()}
-            tabindex={if state.tab_stop { "0" } else { "-1" }}
+            tabindex={if tab_stop == Some(card.id) { "0" } else { "-1" }}
             aria-label={summary(store, card)}
         >
-            { face }
+            { processes.face(card.id) }
             <div class={buttons_class} role="group" aria-label={store.text(&text!("stage.actions", node = card.id))}>
                 { actions(store, card.id, card.status, on_more) }
             </div>

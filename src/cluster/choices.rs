@@ -41,7 +41,6 @@ pub(crate) fn use_choices(store: &Store) -> Rc<Choices> {
     use_memo(position, |_| store.read_run(LiveRun::choices).unwrap_or_default())
 }
 
-/// The properties of [`ChoiceButtons`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct ChoiceButtonsProps {
     pub(crate) figure: Shared<Figure>,
@@ -82,18 +81,12 @@ pub(crate) fn ChoiceButtons(ChoiceButtonsProps { figure: Shared(figure) }: &Choi
     }
     let groups = sizes(look);
     let places = figure.place_buttons(&groups);
-    let placed = || {
-        choices
-            .stacks
-            .iter()
-            .zip(&groups)
-            .zip(&places)
-            .filter_map(|((stack, group), rect)| Some((stack, group, (*rect)?)))
-    };
+    let placed = choices.stacks.iter().zip(&groups).zip(&places);
+    let placed = placed.filter_map(|((stack, group), rect)| Some((stack, group, (*rect)?)));
     html! {
         <div class="choices" role="group" aria-label={store.word("hand.choices")}>
-            <svg class="choice-lines" aria-hidden="true">{ for placed().filter_map(|(stack, group, rect)| line(stack, rect.centre, figure.ends_of_buttons(group, rect))) }</svg>
-            for (stack, _, rect) in placed() {
+            <svg class="choice-lines" aria-hidden="true">{ for placed.clone().filter_map(|(stack, group, rect)| line(stack, rect.centre, figure.ends_of_buttons(group, rect))) }</svg>
+            for (stack, _, rect) in placed {
                 { look.stack(store, stack, rect, &expanded) }
             }
         </div>

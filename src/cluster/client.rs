@@ -42,13 +42,8 @@ fn summary(store: &Store, client: &Client) -> String {
         return [client.name.as_str(), &store.word("kernel.status.absent")].join(", ");
     }
     let Some(last) = client.operations.last() else { return client.name.clone() };
-    let summary = text!(
-        "stage.client",
-        client = client.name.clone(),
-        operation = last.label.clone(),
-        state = state_text(store, last)
-    );
-    store.text(&summary)
+    let state = state_text(store, last);
+    store.text(&text!("stage.client", client = client.name.clone(), operation = last.label.clone(), state))
 }
 
 /// Describes the state of an operation.

@@ -1,14 +1,15 @@
-//! The SVG layer that shows a protocol's diagram, and the diagram's text alternative.
+//! The SVG of a figure: the layer that shows a protocol's diagram, with its text alternative, and the faces, which are
+//! the pictures on the nodes' cards and on the clients.
 
 use crate::store::{Store, ViewChange};
 use crate::ui::hooks::{Watch, use_store};
-use consistory_scene::Subject;
-use consistory_scene::figure::{Drawing, Figure, Focus, Ink, Item, Shape, TextLine};
+use consistory_kernel::ProcessId;
+use consistory_scene::figure::{Drawing, Face, Figure, Focus, Ink, Item, Shape, TextLine};
+use consistory_scene::{Rect, Subject};
 use consistory_session::Selection;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The properties of [`DiagramLayer`].
 #[derive(Properties)]
 pub(crate) struct DiagramLayerProps {
     pub(crate) figure: Rc<Figure>,
@@ -71,6 +72,44 @@ pub(super) fn pinned_note(Figure { layout, drawing, .. }: &Figure, zoom: f64) ->
             { sentence.texts.iter().map(text).collect::<Html>() }
         </svg>
     })
+}
+
+#[derive(Properties)]
+pub(super) struct FaceProps {
+    pub(super) figure: Rc<Figure>,
+    pub(super) focus: Rc<Focus>,
+    pub(super) id: ProcessId,
+}
+
+impl PartialEq for FaceProps {
+    /// Compares only this process's face. An event changes few faces, and comparing costs much less than rendering.
+    fn eq(&self, other: &Self) -> bool {
+        if self.focus != other.focus || self.id != other.id {
+            return false;
+        }
+        Rc::ptr_eq(&self.figure, &other.figure) || self.figure.face(self.id) == other.figure.face(other.id)
+    }
+}
+
+/// The face of the process `id`. The face fills its parent element, which has the size of the process's box.
+#[component]
+pub(super) fn FaceView(FaceProps { figure, focus, id }: &FaceProps) -> Html {
+    match (figure.face(*id), figure.layout.rect(*id)) {
+        (Some(picture), Some(rect)) => face(picture, rect, focus),
+        _ => Html::default(),
+    }
+}
+
+/// Renders a face whose box is `rect`.
+pub(crate) fn face(face: &Face, rect: Rect, focus: &Focus) -> Html {
+    // The SVG's view box is in the units of the drawing, so undo the drawing's scale.
+    let rect = rect.scaled(1.0 / face.drawing.scale);
+    let view_box = format!("{:.1} {:.1} {:.1} {:.1}", rect.left(), rect.top(), rect.width, rect.height);
+    html! {
+        <svg class="face" viewBox={view_box} aria-hidden="true" focusable="false">
+            { face.drawing.items.iter().map(|each| item(each, focus.dims_item(each), None)).collect::<Html>() }
+        </svg>
+    }
 }
 
 /// Renders the items of a drawing, in its own units.

@@ -108,14 +108,8 @@ pub(super) fn use_figure(store: &Store, scene: &Rc<Scene>, size: (i32, i32), pro
     };
     let diagram = use_drawn_diagram(store, if is_measured { shown_diagram(store) } else { None });
     let step = if has_caption(store) { store.read(|session| session.current_step()) } else { None };
-    let inputs = (
-        diagram.clone().map(Shared),
-        step.clone(),
-        SceneKey(scene.clone()),
-        viewport,
-        store.language(),
-        store.run_id(),
-    );
+    let drawn = (diagram.clone().map(Shared), step.clone(), SceneKey(scene.clone()));
+    let inputs = (drawn, viewport, store.language(), store.run_id());
     let figure = use_memo(inputs, |_| {
         let translate = |text: &Text| store.text(text);
         let step = step.map(|step| Step::of(&step, &translate)).unwrap_or_default();

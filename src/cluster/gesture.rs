@@ -1,4 +1,5 @@
-//! Interprets drags: a card onto another card, across a partition or out of the ring, and a line over the background.
+//! Interprets drags: a card onto another card, across a partition or out of the ring, and a line or a loop over the
+//! background.
 
 use consistory_kernel::ProcessId;
 use consistory_scene::figure::Layout;
@@ -15,6 +16,11 @@ const DRAG_THRESHOLD: f64 = 7.0;
 const LINE_MIN: f64 = 60.0;
 /// How far from its position a card must be dropped to leave its group, in CSS pixels.
 const LEAVE_MIN: f64 = 40.0;
+/// The least length of a loop, and the least distance between two recorded points, in CSS pixels.
+const LOOP_MIN: f64 = 120.0;
+const STEP_MIN: f64 = 4.0;
+/// A line is a loop if the gap between its ends is at most this part of its length.
+const GAP_MAX: f64 = 0.3;
 
 /// The gesture in progress.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -125,7 +131,35 @@ impl Gesture {
     }
 }
 
-pub(super) fn distance(a: Point, b: Point) -> f64 {
+/// The path of the pointer while it draws a line. If it returns to its start, it isolates the processes in the loop.
+#[derive(Debug, Default)]
+pub(crate) struct Lasso(Vec<Point>);
+
+impl Lasso {
+    /// Extends the path that began at `start` to a point.
+    pub(crate) fn extend(&mut self, start: Point, point: Point) {
+        self.0.extend(self.0.is_empty().then_some(start));
+        if self.0.last().is_none_or(|last| distance(*last, point) >= STEP_MIN) {
+            self.0.push(point);
+        }
+    }
+
+    /// Returns the path as the `points` of an SVG polyline.
+    pub(crate) fn points(&self) -> String {
+        self.0.iter().map(|point| format!("{:.0},{:.0}", point.x, point.y)).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Returns the effect of releasing the pointer now, or `None` if the path is no loop.
+    pub(crate) fn outcome(&self, layout: &Layout) -> Option<GestureOutcome> {
+        let length: f64 = self.0.windows(2).map(|ends| distance(ends[0], ends[1])).sum();
+        if length < LOOP_MIN || distance(*self.0.first()?, *self.0.last()?) > GAP_MAX * length {
+            return None;
+        }
+        Some(split(layout, &|centre| centre.is_inside(&self.0)))
+    }
+}
+
+pub(crate) fn distance(a: Point, b: Point) -> f64 {
     (a.x - b.x).hypot(a.y - b.y)
 }
 
@@ -133,16 +167,14 @@ fn drop_card(layout: &Layout, scene: &Scene, id: ProcessId, now: Point) -> Gestu
     if let Some(other) = layout.cards.iter().find(|(other, rect)| *other != id && rect.contains(now)) {
         return GestureOutcome::Link(id, other.0);
     }
-    let Some(home) = layout.rect(id) else {
-        return GestureOutcome::Nothing;
-    };
+    let Some(home) = layout.rect(id) else { return GestureOutcome::Nothing };
     if home.expanded(LEAVE_MIN / 2.0).contains(now) && distance(home.centre, now) < home.width / 2.0 {
         return GestureOutcome::Nothing;
     }
     if scene.groups.is_empty() {
         return if is_outside(layout, now) { isolate(layout, id) } else { GestureOutcome::Nothing };
     }
-    let groups = all_groups(layout, scene);
+    let groups = scene.sides();
     let nearest = |group: &&Vec<ProcessId>| {
         let others = group.iter().filter(|other| **other != id);
         let distances = others.filter_map(|other| layout.rect(*other)).map(|rect| rect.distance(now));
@@ -162,9 +194,8 @@ fn drop_card(layout: &Layout, scene: &Scene, id: ProcessId, now: Point) -> Gestu
     joined.extend(groups.iter().filter(ends).flat_map(|group| without(group)));
     sort::ascending(&mut joined);
     let stays = groups.iter().filter(|group| !ends(group));
-    GestureOutcome::Partition(
-        stays.map(|group| if *group == target { joined.clone() } else { without(group) }).collect(),
-    )
+    let groups = stays.map(|group| if *group == target { joined.clone() } else { without(group) });
+    GestureOutcome::Partition(groups.collect())
 }
 
 fn is_outside(layout: &Layout, point: Point) -> bool {
@@ -182,29 +213,17 @@ fn isolate(layout: &Layout, id: ProcessId) -> GestureOutcome {
     GestureOutcome::Partition(vec![vec![id], others])
 }
 
-fn all_groups(layout: &Layout, scene: &Scene) -> Groups {
-    let mut groups = scene.groups.clone();
-    for (id, _) in &layout.cards {
-        if !groups.iter().any(|group| group.contains(id)) {
-            groups.push(vec![*id]);
-        }
-    }
-    groups
-}
-
 fn draw_line(layout: &Layout, start: Point, end: Point) -> GestureOutcome {
     if distance(start, end) < LINE_MIN {
         return GestureOutcome::Nothing;
     }
     let side = |point: Point| (end.x - start.x) * (point.y - start.y) - (end.y - start.y) * (point.x - start.x);
-    // Clients are assigned by the position of their boxes too.
-    let ids = |is_left: bool| {
-        let boxes = layout.boxes().filter(move |(_, rect)| (side(rect.centre) < 0.0) == is_left);
-        boxes.map(|(id, _)| *id).collect::<Vec<_>>()
-    };
-    let groups = vec![ids(true), ids(false)];
-    if groups.iter().any(Vec::is_empty) {
-        return GestureOutcome::Nothing;
-    }
-    GestureOutcome::Partition(groups)
+    split(layout, &|centre| side(centre) < 0.0)
+}
+
+/// Splits the nodes and the clients into two groups by the centres of their boxes, unless one group would be empty.
+fn split(layout: &Layout, is_in_first: &dyn Fn(Point) -> bool) -> GestureOutcome {
+    let ids = |first: bool| layout.boxes().filter(move |(_, rect)| is_in_first(rect.centre) == first);
+    let groups: Groups = [true, false].map(|first| ids(first).map(|(id, _)| *id).collect()).into();
+    if groups.iter().any(Vec::is_empty) { GestureOutcome::Nothing } else { GestureOutcome::Partition(groups) }
 }

@@ -28,7 +28,6 @@ const SKEWS: [i32; 3] = [-100_000, 0, 100_000];
 /// The minimum gap between the menu and the edge of the window, in CSS pixels.
 const EDGE: f64 = 8.0;
 
-/// The properties of [`NodeMenu`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct NodeMenuProps {
     /// The node that the menu is open for.
@@ -110,9 +109,7 @@ fn button(store: &Store, label: String, pressed: Option<bool>, edit: EditCommand
 }
 
 fn node_content(store: &Store, scene: &Scene, id: ProcessId) -> Html {
-    let Some(card) = scene.card(id) else {
-        return Html::default();
-    };
+    let Some(card) = scene.card(id) else { return Html::default() };
     let others = scene.cards.iter().map(|card| card.id).filter(|other| *other != id);
     html! {
         <>

@@ -14,12 +14,10 @@ mod diagram;
 mod edges;
 mod editors;
 mod emphasis;
-mod face;
 mod figure;
 mod gesture;
 mod hint;
 mod lanes;
-mod lasso;
 mod menu;
 mod message_list;
 mod painter;
@@ -41,6 +39,7 @@ pub(crate) use choices::{ChoiceButtons, ChoiceList, use_choices};
 pub(crate) use client::mark;
 pub(crate) use diagram::{item, shape};
 pub(crate) use editors::EditorBoxes;
+pub(crate) use gesture::distance;
 pub(crate) use hint::rules_off;
 pub(crate) use message_list::{MessageList, message_symbol};
 pub(crate) use reason::{SelectionReason, answer_html};
@@ -61,9 +60,8 @@ use edges::Layers;
 use editors::{editors, use_size_while_typing};
 use emphasis::{use_focus, use_vocabulary};
 use figure::{Shown, use_figure, use_viewport};
-use gesture::Gesture;
+use gesture::{Gesture, Lasso};
 use lanes::LaneGesture;
-use lasso::Lasso;
 use menu::NodeMenu;
 use partition::{use_partition_label, use_partition_overlay};
 use partition_button::PartitionButton;
@@ -94,7 +92,6 @@ pub(crate) fn framed_cluster_view(store: &Store, frame: Option<Viewport>) -> Htm
 /// A function that lays out a scene, such as [`Figure::at_step`].
 pub(crate) type Arrange = fn(&Scene, Option<&Diagram>, Viewport, &Step, &dyn Fn(&Text) -> String) -> Figure;
 
-/// The properties of [`ClusterView`].
 #[derive(Properties)]
 pub(crate) struct ClusterViewProps {
     /// Lays out the view. A comparison passes its own function, whose code is downloaded with it.
@@ -157,18 +154,16 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
         let renderer = renderer.clone();
         let layout = layout.clone();
         move |(moment, figure, focus, placed, label, dragged)| {
-            renderer.set_backdrop(
-                &store,
-                Backdrop {
-                    moment: moment.0.clone(),
-                    figure: figure.0.clone(),
-                    layout,
-                    focus: focus.0.clone(),
-                    dragged: *dragged,
-                    partition_lines: placed.0.lines.clone(),
-                    partition_label: *label,
-                },
-            );
+            let backdrop = Backdrop {
+                moment: moment.0.clone(),
+                figure: figure.0.clone(),
+                layout,
+                focus: focus.0.clone(),
+                dragged: *dragged,
+                partition_lines: placed.0.lines.clone(),
+                partition_label: *label,
+            };
+            renderer.set_backdrop(&store, backdrop);
             store.request_frame();
         }
     });
@@ -325,11 +320,8 @@ fn use_moment(store: &Store, scene: &Rc<Scene>) -> Rc<Moment> {
     let paused_at = (!store.clock().is_playing(store)).then(|| store.read(|session| session.now()));
     let (answered, library) = (store.pointing().annotations(), store.library());
     use_memo((Shared(scene.clone()), paused_at, answered.clone().map(Shared), library.is_some()), |_| {
-        let of_caption = || {
-            library
-                .filter(|_| has_caption(store) && !store.is_by_hand())
-                .and_then(|library| (library.caption_annotations)(store))
-        };
+        let is_captioned = |_: &_| has_caption(store) && !store.is_by_hand();
+        let of_caption = || (library.filter(is_captioned)?.caption_annotations)(store);
         let annotations = paused_at.and_then(|_| answered.or_else(|| of_caption().map(Rc::new)));
         let mut messages = store.read(|session| session.messages(paused_at.is_some()));
         if store.is_by_hand() {

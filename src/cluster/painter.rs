@@ -7,10 +7,10 @@ mod extent;
 mod items;
 mod sprites;
 
-use super::canvas::{RawContext, arc_from_top, circle, resize};
+use super::canvas::{RawContext, arc_from_top, circle, context_of, resize};
 use super::palette::{Palette, TONES};
 use consistory_kernel::{MessageId, ProcessId, Time};
-use consistory_scene::figure::{Face, Focus, Ink, Layout, Mark, MessageLayer, Track, Transition};
+use consistory_scene::figure::{Face, Focus, Ink, Layout, Mark, MessageLayer, Sprite, Track, Transition};
 use consistory_scene::layout::Point;
 use consistory_scene::{Fate, Flight, Message, Rect, Scene};
 use extent::Extent;
@@ -102,8 +102,7 @@ pub(crate) struct Painter {
 impl Painter {
     /// Creates a painter. Returns `None` if the canvas has no 2D context.
     pub(crate) fn new(canvas: HtmlCanvasElement) -> Option<Self> {
-        let context = canvas.get_context("2d").ok().flatten()?;
-        let context: CanvasRenderingContext2d = context.dyn_into().ok()?;
+        let context = context_of(&canvas)?;
         let ink = context.clone().unchecked_into();
         Some(Self {
             canvas,
@@ -218,10 +217,7 @@ impl Painter {
         for mark in &self.marks {
             // Without tracks, `mark.track` is an index into the flights.
             let track = self.layer.tracks.get(mark.track);
-            let flight = match track {
-                Some(track) => &track.message.flight,
-                None => &flights[mark.track],
-            };
+            let flight = track.map_or_else(|| &flights[mark.track], |track| &track.message.flight);
             self.messages.push(PlacedMessage {
                 id: flight.id,
                 mark: *mark,
@@ -272,13 +268,8 @@ impl Painter {
         self.transitions.retain(|running| phase(running) < 1.0);
         for running in &self.transitions {
             for (sprite, converted) in running.transition.sprites(phase(running)).zip(&running.items) {
-                let placement = Placement {
-                    origin: sprite.origin,
-                    scale: sprite.scale,
-                    opacity: sprite.opacity,
-                    visible: Some(sprite.visible),
-                };
-                self.paint_item(sprite.item, converted, placement);
+                let Sprite { item, origin, scale, opacity, visible, .. } = sprite;
+                self.paint_item(item, converted, Placement { origin, scale, opacity, visible: Some(visible) });
             }
         }
     }
@@ -310,13 +301,9 @@ impl Painter {
             let Mark { track, position, .. } = placed.mark;
             let Some(token) = self.layer.tracks[track].token() else { continue };
             for (item, converted) in token.items.iter().zip(&self.labels[track]) {
-                let origin =
-                    Point { x: position.x + item.origin.x * token.scale, y: position.y + item.origin.y * token.scale };
-                self.paint_item(
-                    item,
-                    converted,
-                    Placement { origin, scale: token.scale, opacity: placed.opacity, visible: None },
-                );
+                let origin = position.moved(item.origin.x * token.scale, item.origin.y * token.scale);
+                let placement = Placement { origin, scale: token.scale, opacity: placed.opacity, visible: None };
+                self.paint_item(item, converted, placement);
             }
         }
     }
@@ -324,12 +311,8 @@ impl Painter {
     fn show_sprites(&mut self) {
         self.sprites.begin(self.canvas.width(), self.canvas.height());
         for placed in &self.messages {
-            let position = placed.mark.position;
-            self.sprites.stamp(
-                &self.palette,
-                placed.kind,
-                Point { x: position.x / self.scale, y: position.y / self.scale },
-            );
+            let Point { x, y } = placed.mark.position;
+            self.sprites.stamp(&self.palette, placed.kind, Point { x: x / self.scale, y: y / self.scale });
         }
         self.sprites.show(&self.context);
     }

@@ -3,8 +3,7 @@
 //! that heal a partition. The CSS classes call the line between the sides a "wall".
 
 use super::Shared;
-use super::gesture::{Gesture, GestureOutcome, Groups};
-use super::lasso::Lasso;
+use super::gesture::{Gesture, GestureOutcome, Groups, Lasso};
 use super::renderer::Moment;
 use crate::store::Store;
 use crate::ui::elements::style_of;
@@ -61,12 +60,7 @@ pub(super) fn use_partition_overlay(
     // The lasso is the freehand line that the user draws around nodes. It counts only during that gesture.
     let lasso = matches!(gesture, Gesture::Line { .. }).then_some(lasso);
     let outcome = lasso.and_then(|lasso| lasso.outcome(layout)).unwrap_or_else(|| gesture.outcome(layout, scene));
-    let intended = match outcome {
-        GestureOutcome::Partition(groups) => Some(groups),
-        GestureOutcome::Nothing | GestureOutcome::Click(_) | GestureOutcome::Select(_) | GestureOutcome::Link(..) => {
-            None
-        }
-    };
+    let intended = if let GestureOutcome::Partition(groups) = outcome { Some(groups) } else { None };
     let preview = intended.is_some();
     let groups = intended.unwrap_or_else(|| scene.groups.clone());
     let placed = use_memo((layout.clone(), groups.clone()), |(layout, groups)| Partition::new(layout, groups));

@@ -16,7 +16,6 @@ const HEIGHT: f64 = 32.0;
 /// The button's width in unscaled CSS pixels with each label, and the label's key. The longer label is first.
 const WIDTHS: [(f64, &str); 2] = [(144.0, "stage.divide"), (86.0, "stage.divide-short")];
 
-/// The properties of [`PartitionButton`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct PartitionButtonProps {
     /// The key of its label, or `None` if its corner is not free.

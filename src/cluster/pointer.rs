@@ -1,9 +1,8 @@
 //! Handles mouse, pen and touch input in the cluster view.
 
 use super::diagram::selection_of;
-use super::gesture::{Gesture, GestureOutcome};
+use super::gesture::{Gesture, GestureOutcome, Lasso};
 use super::lanes::LaneGesture;
-use super::lasso::Lasso;
 use super::renderer::{Renderer, hit_radius, pointer_position};
 use crate::browser::focus;
 use crate::store::{Store, ViewChange};
@@ -70,9 +69,7 @@ impl Pointer {
         if event.button() != 0 || is_on(event, if is_drawing { "button" } else { CONTROLS }) {
             return;
         }
-        let Some(view) = self.root.cast::<HtmlElement>() else {
-            return;
-        };
+        let Some(view) = self.root.cast::<HtmlElement>() else { return };
         let point = pointer_position(&view, event);
         let message = if is_drawing { None } else { self.message_at(point, event) };
         let card = if is_drawing || message.is_some() { None } else { self.layout.card_at(point) };
@@ -112,9 +109,7 @@ impl Pointer {
 
     /// Continues the gesture, or updates the hover state if there is none.
     fn on_move(&self, event: &PointerEvent) {
-        let Some(view) = self.root.cast::<HtmlElement>() else {
-            return;
-        };
+        let Some(view) = self.root.cast::<HtmlElement>() else { return };
         let point = pointer_position(&view, event);
         let gesture = *self.gesture;
         if gesture == Gesture::None {
@@ -150,9 +145,7 @@ impl Pointer {
     fn on_up(&self, event: &PointerEvent) {
         let gesture = *self.gesture;
         self.gesture.set(Gesture::None);
-        let Some(view) = self.root.cast::<HtmlElement>() else {
-            return;
-        };
+        let Some(view) = self.root.cast::<HtmlElement>() else { return };
         let point = pointer_position(&view, event);
         let gesture = gesture.moved(point);
         if let Some(lane) = LaneGesture::of(&self.figure.drawing.controls, gesture)

@@ -1,8 +1,8 @@
 //! The nodes and clients of the cluster view.
 
-use super::card::{CardState, node_card};
+use super::card::node_card;
 use super::client::client_chip;
-use super::face::FaceView;
+use super::diagram::FaceView;
 use super::menu::MenuTarget;
 use crate::store::Store;
 use consistory_kernel::ProcessId;
@@ -39,34 +39,21 @@ impl Processes<'_> {
     }
 
     pub(super) fn cards(&self, menu: &UseStateHandle<Option<MenuTarget>>) -> Html {
-        let layout = &self.figure.layout;
         let menu = menu.clone();
         let open_menu = Callback::from(move |(node, button): (ProcessId, Element)| {
             let bounds = button.get_bounding_client_rect();
             let place = Point { x: bounds.left(), y: bounds.bottom() + MENU_GAP };
-            // `other` is set only in the menu of a link between two nodes.
             menu.set(Some(MenuTarget { node, place }));
         });
-        let drag_offset = |id: ProcessId| match self.dragged {
-            Some((dragged, offset)) if dragged == id => Some(offset),
-            _ => None,
-        };
         html! {
-            for (card, (id, rect)) in self.scene.cards.iter().zip(&layout.cards) {
-                { node_card(self.store, card, &CardState {
-                    rect: drag_offset(*id).map_or(*rect, |offset| rect.translated(offset)),
-                    selected: self.selected == Some(*id),
-                    dragged: drag_offset(*id).is_some(),
-                    tab_stop: self.tab_stop == Some(*id),
-                    view_width: layout.width,
-                    scale: layout.font_scale(),
-                }, self.face(*id), &open_menu) }
+            for (card, (_, rect)) in self.scene.cards.iter().zip(&self.figure.layout.cards) {
+                { node_card(self, card, *rect, &open_menu) }
             }
         }
     }
 
     /// Renders what the figure draws on the card of a node or on the chip of a client.
-    fn face(&self, id: ProcessId) -> Html {
+    pub(super) fn face(&self, id: ProcessId) -> Html {
         html! { <FaceView figure={self.figure.clone()} focus={self.focus.clone()} {id} /> }
     }
 }

@@ -24,7 +24,6 @@ const WIDTH_MIN: f64 = 300.0;
 /// The height of a card's buttons.
 const BUTTONS_HEIGHT: f64 = 40.0;
 
-/// The properties of [`SelectionReason`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct SelectionReasonProps {
     /// The rectangles `[selection, view]`, which position the explanation in a box beside the selection.

@@ -135,9 +135,7 @@ impl Renderer {
         } else if inner.played_to != Some(time) {
             inner.played_to = None;
         }
-        let (Some(painter), Some(backdrop)) = (&mut inner.painter, &inner.backdrop) else {
-            return;
-        };
+        let (Some(painter), Some(backdrop)) = (&mut inner.painter, &inner.backdrop) else { return };
         if !inner.is_laid_out {
             inner.is_laid_out = true;
             painter.set_layer(lay_out(store, backdrop));

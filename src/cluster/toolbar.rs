@@ -61,7 +61,6 @@ fn deliver(store: &Store, id: MessageId) {
     }
 }
 
-/// The properties of [`MessageToolbar`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct MessageToolbarProps {
     pub(crate) id: MessageId,
@@ -90,9 +89,7 @@ pub(crate) fn MessageToolbar(props: &MessageToolbarProps) -> Html {
     });
 
     let scene = store.read(|session| session.scene());
-    let Some(flight) = scene.flight(props.id) else {
-        return Html::default();
-    };
+    let Some(flight) = scene.flight(props.id) else { return Html::default() };
     html! {
         <div ref={node} class="message-toolbar" role="group" aria-label={store.text(&message_title(store, flight))}>
             { message_actions(store, flight.id, "card-button") }

@@ -119,10 +119,8 @@ impl Grid {
             return None;
         }
         let still = |corner: f64, place: f64| corner + place / self.length * (self.region.width - width);
-        Some(self.clamped(Region {
-            corner: Point { x: still(self.region.corner.x, at.x), y: still(self.region.corner.y, at.y) },
-            width,
-        }))
+        let corner = Point { x: still(self.region.corner.x, at.x), y: still(self.region.corner.y, at.y) };
+        Some(self.clamped(Region { corner, width }))
     }
 
     /// Returns the visible region after panning by an offset in pixels.

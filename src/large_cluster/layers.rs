@@ -1,4 +1,5 @@
-//! The overlays of a large cluster: cards when zoomed in, message flows and the overview's frame.
+//! The overlays of a large cluster: cards when zoomed in, message flows, the overview's frame, the route that the
+//! protocol features, and the one that reached the selected node.
 
 use super::grid::Grid;
 use super::selected;
@@ -7,7 +8,8 @@ use crate::i18n::number;
 use crate::store::Store;
 use consistory_kernel::ProcessId;
 use consistory_scene::figure::{Shape, Variant};
-use consistory_scene::{Arg, Rect, Route, Text, Traffic, text};
+use consistory_scene::layout::Point;
+use consistory_scene::{Arg, FeaturedPath, Rect, Route, Text, Traffic, text};
 use yew::prelude::*;
 
 /// The gap between two cards, in unscaled CSS pixels.
@@ -16,6 +18,10 @@ const CARD_GAP: f64 = 6.0;
 const HUB_RADIUS: f64 = 17.0;
 /// The stroke width of the largest flow.
 const FLOW_WIDTH_MAX: f64 = 3.0;
+/// The maximum number of hops that are drawn of the selected node's path.
+const HOPS_MAX: usize = 40;
+/// The radius of a hop's number, in unscaled CSS pixels.
+const NUMBER_RADIUS: f64 = 9.0;
 
 /// Renders the cards of the visible nodes at a font scale. Returns `None` if the cells are too small for cards.
 pub(super) fn cards(store: &Store, grid: &Grid, scale: f64) -> Option<Html> {
@@ -81,4 +87,63 @@ pub(super) fn frame(grid: &Grid) -> String {
     let bounds = grid.bounds();
     let [left, top, side] = [-bounds.left(), -bounds.top(), grid.length].map(|part| 100.0 * part / bounds.width);
     format!("left:{left:.1}%;top:{top:.1}%;width:{side:.1}%;height:{side:.1}%")
+}
+
+/// Returns the route that the protocol features, unless the selected node has one of its own.
+pub(super) fn featured_route(store: &Store) -> Option<FeaturedPath> {
+    let id = selected(store);
+    store.read(|session| {
+        let path = session.featured_path()?;
+        let has_own_route = id.is_some_and(|id| !session.propagation_path(id).is_empty());
+        if has_own_route { None } else { Some(path) }
+    })
+}
+
+/// Renders the number of each hop of a route. No line joins them, because a
+/// node's place in the grid says nothing about its distance from another.
+pub(super) fn numbered_route(path: &FeaturedPath, grid: &Grid, scale: f64) -> Html {
+    let stop = |(hop, id): (usize, &ProcessId)| {
+        let Point { x, y } = grid.centre_of(*id);
+        html! {
+            <g transform={format!("translate({x:.1} {y:.1})")}>
+                <circle r={format!("{:.1}", NUMBER_RADIUS * scale)} />
+                <text text-anchor="middle">{ hop }</text>
+            </g>
+        }
+    };
+    html! {
+        <g class="crowd-route">
+            { for path.nodes.iter().enumerate().map(stop) }
+        </g>
+    }
+}
+
+/// Renders a ring around the selected node, and the path by which a message reached it.
+pub(super) fn selection_route(store: &Store, grid: &Grid) -> Html {
+    let Some(id) = selected(store) else { return Html::default() };
+    let path = store.read(|session| session.propagation_path(id));
+    let hops = path[path.len().saturating_sub(HOPS_MAX)..].iter().map(|(hop, _)| *hop);
+    let Point { x, y } = grid.centre_of(id);
+    let radius = (grid.cell() / 2.0).max(6.0) + 3.0;
+    html! {
+        <>
+            { line(hops.clone(), grid) }
+            { for hops.map(|hop| hop_marker(grid.centre_of(hop))) }
+            <circle class="crowd-selected" cx={format!("{x:.1}")} cy={format!("{y:.1}")} r={format!("{radius:.1}")} />
+        </>
+    }
+}
+
+fn line(nodes: impl Iterator<Item = ProcessId>, grid: &Grid) -> Html {
+    let points: Vec<String> =
+        nodes.map(|id| grid.centre_of(id)).map(|Point { x, y }| format!("{x:.1},{y:.1}")).collect();
+    html! {
+        if points.len() > 1 {
+            <polyline class="crowd-thread" points={points.join(" ")} />
+        }
+    }
+}
+
+fn hop_marker(Point { x, y }: Point) -> Html {
+    html! { <circle class="crowd-station" cx={format!("{x:.1}")} cy={format!("{y:.1}")} r="3.5" /> }
 }

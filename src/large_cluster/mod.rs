@@ -4,12 +4,11 @@ mod bar_chart;
 mod grid;
 mod layers;
 mod paint;
-mod routes;
 mod sidebar;
 
 use crate::browser::media::on_colour_scheme_change;
 use crate::cluster::palette::Palette;
-use crate::cluster::{pointer_position, rules_off};
+use crate::cluster::{distance, pointer_position, rules_off};
 use crate::store::view::{SPEED_DEFAULT, SPEED_FOR_LONG_RUNS};
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::{aria_bool, button};
@@ -72,11 +71,8 @@ impl Colouring {
         let key = (store.run_id(), store.read(|session| session.here()), aspect);
         let mut cache = self.cache.borrow_mut();
         cache.take_if(|cached| cached.key != key);
-        let cached = cache.get_or_insert_with(|| CachedAspect {
-            key,
-            cluster: store.read(|session| session.large_cluster_by(aspect)),
-        });
-        cached.cluster.as_ref().map(read)
+        let compute = || CachedAspect { key, cluster: store.read(|session| session.large_cluster_by(aspect)) };
+        cache.get_or_insert_with(compute).cluster.as_ref().map(read)
     }
 }
 
@@ -88,126 +84,86 @@ struct ActivePointer {
 }
 
 impl Viewport {
-    /// Returns the pointer handlers: a click selects a node, a drag pans and a pinch zooms.
-    fn on_pointer(&self, store: &Store) -> [Callback<PointerEvent>; 4] {
-        let place = {
-            let square = self.square.clone();
-            move |event: &PointerEvent| square.cast::<HtmlElement>().map(|square| pointer_position(&square, event))
-        };
-        let down = {
-            let pointers = self.pointers.clone();
-            let place = place.clone();
-            Callback::from(move |event: PointerEvent| {
-                if let Some(at) = place(&event) {
-                    let pointer = event.pointer_id();
-                    pointers.borrow_mut().push(ActivePointer { pointer, start: at, last: at });
-                }
-            })
-        };
-        let moves = {
-            let pointers = self.pointers.clone();
-            let place = place.clone();
-            let grid = self.grid.clone();
-            let region = self.region.clone();
-            Callback::from(move |event: PointerEvent| {
-                let (Some(now), Some(grid)) = (place(&event), grid.get()) else { return };
-                let mut pointers = pointers.borrow_mut();
-                let Some(moved) = pointers.iter().position(|active| active.pointer == event.pointer_id()) else {
-                    return;
-                };
-                let start = pointers[moved].start;
-                let last = pointers[moved].last;
-                let other = pointers.iter().find(|active| active.pointer != event.pointer_id()).map(|other| other.last);
-                if let Some(other) = other {
-                    let apart = |at: Point| (at.x - other.x).hypot(at.y - other.y).max(1.0);
-                    region.set(grid.zoomed(apart(now) / apart(last), other.toward(now, 0.5)));
-                } else if distance(start, now) >= DRAG_THRESHOLD && !grid.shows_all() {
-                    region.set(grid.panned(Point { x: now.x - last.x, y: now.y - last.y }));
-                }
-                pointers[moved].last = now;
-            })
-        };
-        let up = {
-            let pointers = self.pointers.clone();
-            let grid = self.grid.clone();
-            store.callback(move |store, event: PointerEvent| {
-                let held = std::mem::take(&mut *pointers.borrow_mut());
-                if let ([active], Some(now), Some(grid)) = (&held[..], place(&event), grid.get())
-                    && distance(active.start, now) < DRAG_THRESHOLD
-                {
-                    select(store, grid.node_at(active.start));
-                }
-            })
-        };
-        let cancel = {
-            let pointers = self.pointers.clone();
-            Callback::from(move |_| pointers.borrow_mut().clear())
-        };
-        [down, moves, up, cancel]
+    fn handler<E: 'static>(self: &Rc<Self>, store: &Store, handle: fn(&Self, &Store, &E)) -> Callback<E> {
+        let viewport = self.clone();
+        store.callback(move |store, event| handle(&viewport, store, &event))
     }
 
-    fn on_wheel(&self) -> Callback<WheelEvent> {
-        let grid = self.grid.clone();
-        let region = self.region.clone();
-        let square = self.square.clone();
-        Callback::from(move |event: WheelEvent| {
-            let (Some(current), Some(square)) = (grid.get(), square.cast::<HtmlElement>()) else { return };
-            // Within a text, the wheel scrolls. A pinch on a touchpad arrives with the control key.
-            if !event.ctrl_key() && matches!(square.closest("article"), Ok(Some(_))) {
+    fn position(&self, event: &MouseEvent) -> Option<Point> {
+        self.square.cast::<HtmlElement>().map(|square| pointer_position(&square, event))
+    }
+
+    fn on_down(&self, _: &Store, event: &PointerEvent) {
+        if let Some(at) = self.position(event) {
+            self.pointers.borrow_mut().push(ActivePointer { pointer: event.pointer_id(), start: at, last: at });
+        }
+    }
+
+    /// A drag pans, and a pinch zooms.
+    fn on_move(&self, _: &Store, event: &PointerEvent) {
+        let (Some(now), Some(grid)) = (self.position(event), self.grid.get()) else { return };
+        let mut pointers = self.pointers.borrow_mut();
+        let Some(moved) = pointers.iter().position(|active| active.pointer == event.pointer_id()) else { return };
+        let ActivePointer { start, last, pointer } = pointers[moved];
+        if let Some(other) = pointers.iter().find(|active| active.pointer != pointer).map(|other| other.last) {
+            let apart = |at: Point| distance(at, other).max(1.0);
+            self.region.set(grid.zoomed(apart(now) / apart(last), other.toward(now, 0.5)));
+        } else if distance(start, now) >= DRAG_THRESHOLD && !grid.shows_all() {
+            self.region.set(grid.panned(Point { x: now.x - last.x, y: now.y - last.y }));
+        }
+        pointers[moved].last = now;
+    }
+
+    /// A click selects a node.
+    fn on_up(&self, store: &Store, event: &PointerEvent) {
+        if let ([active], Some(now), Some(grid)) = (&self.pointers.take()[..], self.position(event), self.grid.get())
+            && distance(active.start, now) < DRAG_THRESHOLD
+        {
+            select(store, grid.node_at(active.start));
+        }
+    }
+
+    fn on_wheel(&self, _: &Store, event: &WheelEvent) {
+        let (Some(grid), Some(square)) = (self.grid.get(), self.square.cast::<HtmlElement>()) else { return };
+        // Within a text, the wheel scrolls. A pinch on a touchpad arrives with the control key.
+        if !event.ctrl_key() && matches!(square.closest("article"), Ok(Some(_))) {
+            return;
+        }
+        event.prevent_default();
+        let factor = if event.delta_y() < 0.0 { ZOOM_STEP } else { 1.0 / ZOOM_STEP };
+        self.region.set(grid.zoomed(factor, pointer_position(&square, event)));
+    }
+
+    fn zoom_at_selection(&self, store: &Store, factor: f64) {
+        if let Some(grid) = self.grid.get() {
+            self.region.set(grid.zoomed_at_node(factor, selected(store)));
+        }
+    }
+
+    /// Arrow keys move the selection, and plus and minus zoom.
+    fn on_key(&self, store: &Store, event: &KeyboardEvent) {
+        let Some(grid) = self.grid.get() else { return };
+        let row = i32::try_from(grid.nodes_per_row()).unwrap_or(1);
+        let last = i32::try_from(grid.nodes()).unwrap_or(1) - 1;
+        let now = selected(store).map(|id| i32::from(id.0));
+        let next = match event.key().as_str() {
+            "ArrowRight" => now.map_or(0, |now| now + 1),
+            "ArrowLeft" => now.map_or(0, |now| now - 1),
+            "ArrowDown" => now.map_or(0, |now| now + row),
+            "ArrowUp" => now.map_or(0, |now| now - row),
+            "Home" => 0,
+            "End" => last,
+            key @ ("+" | "=" | "-") => {
+                self.zoom_at_selection(store, if key == "-" { 1.0 / ZOOM_STEP } else { ZOOM_STEP });
+                event.prevent_default();
                 return;
             }
-            event.prevent_default();
-            let at = pointer_position(&square, &event);
-            let factor = if event.delta_y() < 0.0 { ZOOM_STEP } else { 1.0 / ZOOM_STEP };
-            region.set(current.zoomed(factor, at));
-        })
-    }
-
-    fn zoom_in(&self, store: &Store) -> Callback<MouseEvent> {
-        let grid = self.grid.clone();
-        let region = self.region.clone();
-        store.callback(move |store, _| {
-            if let Some(current) = grid.get() {
-                region.set(current.zoomed_at_node(BUTTON_ZOOM_STEP, selected(store)));
-            }
-        })
-    }
-
-    fn show_all(&self) -> Callback<MouseEvent> {
-        let region = self.region.clone();
-        Callback::from(move |_| region.set(None))
-    }
-
-    /// Returns the key handler: arrow keys move the selection, and plus and minus zoom.
-    fn on_key(&self, store: &Store, nodes: usize) -> Callback<KeyboardEvent> {
-        let grid = self.grid.clone();
-        let region = self.region.clone();
-        store.callback(move |store, event: KeyboardEvent| {
-            let Some(current) = grid.get() else { return };
-            let row = i32::try_from(current.nodes_per_row()).unwrap_or(1);
-            let last = i32::try_from(nodes).unwrap_or(1) - 1;
-            let now = selected(store).map(|id| i32::from(id.0));
-            let next = match event.key().as_str() {
-                "ArrowRight" => now.map_or(0, |now| now + 1),
-                "ArrowLeft" => now.map_or(0, |now| now - 1),
-                "ArrowDown" => now.map_or(0, |now| now + row),
-                "ArrowUp" => now.map_or(0, |now| now - row),
-                "Home" => 0,
-                "End" => last,
-                key @ ("+" | "=" | "-") => {
-                    region.set(
-                        current.zoomed_at_node(if key == "-" { 1.0 / ZOOM_STEP } else { ZOOM_STEP }, selected(store)),
-                    );
-                    event.prevent_default();
-                    return;
-                }
-                _ => return,
-            };
-            event.prevent_default();
-            event.stop_propagation();
-            let id = ProcessId(u16::try_from(next.min(last).max(0)).unwrap_or(0));
-            select(store, Some(id));
-        })
+            _ => return,
+        };
+        event.prevent_default();
+        event.stop_propagation();
+        let id = ProcessId(u16::try_from(next.min(last).max(0)).unwrap_or(0));
+        select(store, Some(id));
     }
 }
 
@@ -220,12 +176,12 @@ pub(crate) fn LargeClusterView() -> Html {
     let scale = use_font_scale(size);
     let flows = use_state_eq(|| false);
     let colouring = Colouring { aspect: use_state_eq(|| 0), cache: use_mut_ref(|| None) };
-    let viewport = Viewport {
+    let viewport = Rc::new(Viewport {
         square: use_node_ref(),
         region: use_state_eq(|| None),
         grid: use_ref(Cell::default),
         pointers: use_mut_ref(Vec::new),
-    };
+    });
 
     // Another run starts zoomed out, and at a speed that suits its length.
     use_effect_with(store.run_id(), {
@@ -260,7 +216,8 @@ pub(crate) fn LargeClusterView() -> Html {
     let side_length = f64::from(size.0.min(size.1));
     let grid = (side_length > 0.0).then(|| Grid::new(cluster.nodes.len(), side_length, *viewport.region));
     viewport.grid.set(grid);
-    let [down, moves, up, cancel] = viewport.on_pointer(store);
+    let zoom_in = viewport.handler(store, |viewport, store, _| viewport.zoom_at_selection(store, BUTTON_ZOOM_STEP));
+    let show_all = viewport.handler(store, |viewport, _, _| viewport.region.set(None));
     let length = grid.map_or(0.0, |grid| grid.length);
     let side = format!("width:{length:.1}px;height:{length:.1}px");
     let now = selected(store);
@@ -269,7 +226,7 @@ pub(crate) fn LargeClusterView() -> Html {
 
     let cards = grid.and_then(|grid| layers::cards(store, &grid, scale));
     let has_cards = cards.is_some();
-    let featured = routes::featured(store);
+    let featured = layers::featured_route(store);
     let chart = store.read(|session| session.bar_chart());
     let shows_flows = *flows;
     let switch = Callback::from(move |_| flows.set(!shows_flows));
@@ -289,12 +246,12 @@ pub(crate) fn LargeClusterView() -> Html {
                         aria-valuemax={count.to_string()}
                         aria-valuenow={now.map_or(1, |id| u32::from(id.0) + 1).to_string()}
                         aria-valuetext={colouring.with(store, |cluster| describe(store, cluster, now))}
-                        onpointerdown={down}
-                        onpointermove={moves}
-                        onpointerup={up}
-                        onpointercancel={cancel}
-                        onwheel={viewport.on_wheel()}
-                        onkeydown={viewport.on_key(store, cluster.nodes.len())}
+                        onpointerdown={viewport.handler(store, Viewport::on_down)}
+                        onpointermove={viewport.handler(store, Viewport::on_move)}
+                        onpointerup={viewport.handler(store, Viewport::on_up)}
+                        onpointercancel={viewport.handler(store, |viewport, _, _: &PointerEvent| viewport.pointers.borrow_mut().clear())}
+                        onwheel={viewport.handler(store, Viewport::on_wheel)}
+                        onkeydown={viewport.handler(store, Viewport::on_key)}
                     >
                         <canvas ref={symbols} class="crowd-canvas" hidden={has_cards} aria-hidden="true"></canvas>
                         if let Some(grid) = &grid {
@@ -303,8 +260,8 @@ pub(crate) fn LargeClusterView() -> Html {
                                     { layers::flows(&scene.traffic, grid, scale) }
                                 }
                                 if !has_cards {
-                                    { featured.as_ref().map(|path| routes::numbered(path, grid, scale)) }
-                                    { routes::selection(store, grid) }
+                                    { featured.as_ref().map(|path| layers::numbered_route(path, grid, scale)) }
+                                    { layers::selection_route(store, grid) }
                                 }
                             </svg>
                         }
@@ -323,9 +280,9 @@ pub(crate) fn LargeClusterView() -> Html {
                 { colouring.with(store, |cluster| legend(store, cluster)).unwrap_or_default() }
                 { find(store) }
                 <div class="crowd-zoom">
-                    { button(store, "button button-small", "crowd.nearer", viewport.zoom_in(store)) }
+                    { button(store, "button button-small", "crowd.nearer", zoom_in) }
                     if is_zoomed {
-                        { button(store, "button button-small", "crowd.all", viewport.show_all()) }
+                        { button(store, "button button-small", "crowd.all", show_all) }
                     }
                     <button type="button" class="button button-small" aria-pressed={aria_bool(shows_flows)} onclick={switch}>
                         { store.word("crowd.flows") }
@@ -411,10 +368,6 @@ impl CanvasLayer {
     }
 }
 
-fn distance(one: Point, other: Point) -> f64 {
-    (one.x - other.x).hypot(one.y - other.y)
-}
-
 fn selected(store: &Store) -> Option<ProcessId> {
     match store.read_view(|view| view.selection) {
         Some(Selection::Process(id)) => Some(id),
@@ -429,12 +382,6 @@ fn select(store: &Store, id: Option<ProcessId>) {
 /// Describes the selected node for screen readers.
 fn describe(store: &Store, cluster: &LargeCluster, id: Option<ProcessId>) -> String {
     let look = |id: ProcessId| cluster.looks.get(usize::from(*cluster.nodes.get(id.index())?));
-    let found = id.and_then(|id| Some((id, look(id)?)));
-    found.map_or_else(
-        || store.word("crowd.nobody"),
-        |(id, look)| {
-            let text = text!("crowd.node", node = id);
-            store.text(&text.with("what", Arg::Word(look.says)))
-        },
-    )
+    let Some((id, look)) = id.and_then(|id| Some((id, look(id)?))) else { return store.word("crowd.nobody") };
+    store.text(&text!("crowd.node", node = id, what = Arg::Word(look.says)))
 }

@@ -2,21 +2,18 @@
 //! changed.
 
 use super::grid::Grid;
-use crate::cluster::canvas::RawContext;
+use crate::cluster::canvas::{Pixel, RawContext, context_of, rasterise, show_image};
 use crate::cluster::palette::Palette;
 use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
 use consistory_scene::{LargeCluster, NodeGlyph, NodeStyle};
-use wasm_bindgen::{Clamped, JsCast, JsValue};
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 /// The cell size from which names are drawn below the symbols, in CSS pixels.
 const NAMED_CELL_MIN: f64 = 27.0;
 /// The fraction of a cell that the symbol takes when a name is drawn.
 const SYMBOL_FRACTION: f64 = 0.6;
-
-/// Red, green, blue and alpha.
-type Pixel = [u8; 4];
 
 /// Paints one canvas.
 pub(crate) struct Painter {
@@ -37,10 +34,9 @@ pub(crate) struct Painter {
 impl Painter {
     /// Creates a painter. Returns `None` if the canvas has no 2D context.
     pub(crate) fn new(canvas: HtmlCanvasElement, palette: Palette) -> Option<Self> {
-        let context = canvas.get_context("2d").ok().flatten()?.dyn_into().ok()?;
         Some(Self {
+            context: context_of(&canvas)?,
             canvas,
-            context,
             palette,
             painted_nodes: Vec::new(),
             painted_for: None,
@@ -84,12 +80,7 @@ impl Painter {
             return;
         }
         self.painted_nodes.clone_from(&cluster.nodes);
-        let width = u32::try_from(self.width).unwrap_or(0);
-        // Both calls fail only for an empty image.
-        let image = ImageData::new_with_u8_clamped_array(Clamped(self.image.as_flattened()), width);
-        if let Ok(image) = image {
-            let _ = self.context.put_image_data(&image, 0.0, 0.0);
-        }
+        show_image(&self.context, &self.image, self.width);
         if grid.cell() >= NAMED_CELL_MIN {
             self.write_names(grid, pixel_ratio, name);
         }
@@ -123,7 +114,7 @@ impl Painter {
         self.image.resize(self.width * self.width, [0; 4]);
         let side = self.side;
         let is_named = grid.cell() >= NAMED_CELL_MIN;
-        let sprites = self.looks.iter().map(|look| rasterise(&self.palette, *look, side, is_named).unwrap_or_default());
+        let sprites = self.looks.iter().map(|look| sprite(&self.palette, *look, side, is_named).unwrap_or_default());
         self.sprites = sprites.collect();
     }
 
@@ -150,31 +141,21 @@ impl Painter {
     }
 }
 
+#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a view is a few thousand pixels wide")]
 fn pixels(length: f64) -> usize {
-    #[expect(
-        clippy::cast_possible_truncation,
-        clippy::cast_sign_loss,
-        reason = "lengths are at most a few thousand pixels"
-    )]
-    let length = length.floor() as usize;
-    length
+    length.floor() as usize
 }
 
 /// Rasterises the symbol of a look. Returns `None` if the browser provides no pixel data.
-fn rasterise(palette: &Palette, look: NodeStyle, side: usize, is_named: bool) -> Option<Vec<Pixel>> {
-    let element = web_sys::window()?.document()?.create_element("canvas").ok()?;
-    let canvas: HtmlCanvasElement = element.dyn_into().ok()?;
+fn sprite(palette: &Palette, look: NodeStyle, side: usize, is_named: bool) -> Option<Vec<Pixel>> {
     let length = u32::try_from(side).ok()?;
-    canvas.set_width(length);
-    canvas.set_height(length);
-    let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-    if is_named {
-        // Fails only for invalid numbers.
-        let _ = context.translate((f64::from(length) * (0.92 - SYMBOL_FRACTION) / 2.0).round(), 0.0);
-    }
-    draw_symbol(palette, &context, look, (f64::from(length) * if is_named { SYMBOL_FRACTION } else { 1.0 }).round());
-    let painted = context.get_image_data(0.0, 0.0, f64::from(length), f64::from(length)).ok()?;
-    Some(painted.data().0.chunks_exact(4).map(|pixel| [pixel[0], pixel[1], pixel[2], pixel[3]]).collect())
+    rasterise(length, &|context| {
+        if is_named {
+            // Fails only for invalid numbers.
+            let _ = context.translate((f64::from(length) * (0.92 - SYMBOL_FRACTION) / 2.0).round(), 0.0);
+        }
+        draw_symbol(palette, context, look, (f64::from(length) * if is_named { SYMBOL_FRACTION } else { 1.0 }).round());
+    })
 }
 
 /// Draws the symbol of a look into a square, aligned to whole pixels so that all copies look the same.

@@ -32,11 +32,10 @@ struct ConvertedText {
 
 impl Converted {
     pub(super) fn of(item: &Item, font_family: &str) -> Self {
+        let convert_dashes = |dashes: &str| dashes.split(' ').map(JsValue::from_str).collect::<js_sys::Array>().into();
         let convert_shape = |shape: &Shape| ConvertedShape {
             path: Path2d::new_with_path_string(&shape.path).ok(),
-            dashes: shape
-                .dashes
-                .map(|dashes| dashes.split(' ').map(JsValue::from_str).collect::<js_sys::Array>().into()),
+            dashes: shape.dashes.map(convert_dashes),
         };
         let convert_text = |line: &TextLine| {
             let weight = if line.font.is_bold { BOLD_WEIGHT } else { REGULAR_WEIGHT };

@@ -3,17 +3,15 @@
 //!
 //! Without a GPU, a thousand canvas calls that each paint or copy one dot take several times as long.
 
-use crate::cluster::canvas::{RawContext, circle};
+use crate::cluster::canvas::{Pixel, RawContext, circle, rasterise, show_image};
 use crate::cluster::palette::{Palette, TONES};
 use consistory_scene::figure::{Ink, Mark};
 use consistory_scene::layout::Point;
-use wasm_bindgen::{Clamped, JsCast};
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
+use wasm_bindgen::JsCast;
+use web_sys::CanvasRenderingContext2d;
 
 /// The number of subpixel positions per axis. Slow messages would jitter if snapped to whole pixels.
 const SUBPIXELS: u8 = 2;
-/// Red, green, blue and alpha.
-type Pixel = [u8; 4];
 const CLEAR: Pixel = [0; 4];
 
 /// The properties that determine a dot's appearance.
@@ -72,9 +70,7 @@ impl SpriteLayer {
         if self.sprites.is_empty() {
             self.sprites.resize_with(TONES * 2 * subpixels * subpixels, || None);
         }
-        let Some(sprite) = self.sprites.get_mut(index) else {
-            return;
-        };
+        let Some(sprite) = self.sprites.get_mut(index) else { return };
         if sprite.is_none() {
             let middle = Point { x: half + subpixel_offset(right), y: half + subpixel_offset(down) };
             *sprite = paint(palette, kind, self.pixel_ratio, half, middle);
@@ -88,12 +84,7 @@ impl SpriteLayer {
 
     /// Replaces the canvas's content with the image.
     pub(super) fn show(&self, context: &CanvasRenderingContext2d) {
-        let width = u32::try_from(self.width).unwrap_or(0);
-        // Both calls fail only for an empty image.
-        let image = ImageData::new_with_u8_clamped_array(Clamped(self.image.as_flattened()), width);
-        if let Ok(image) = image {
-            let _ = context.put_image_data(&image, 0.0, 0.0);
-        }
+        show_image(context, &self.image, self.width);
     }
 }
 
@@ -146,28 +137,23 @@ fn blend(upper: Pixel, lower: &mut Pixel) {
 
 /// Rasterises one dot. Returns `None` if the browser provides no pixel data.
 fn paint(palette: &Palette, kind: Kind, pixel_ratio: f64, half: f64, middle: Point) -> Option<Sprite> {
-    let element = web_sys::window()?.document()?.create_element("canvas").ok()?;
-    let canvas: HtmlCanvasElement = element.dyn_into().ok()?;
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a dot has few pixels")]
     // One extra pixel allows for the subpixel offset.
     let side = (2.0 * half) as u32 + 1;
-    canvas.set_width(side);
-    canvas.set_height(side);
-    let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-    // These calls fail only for invalid numbers. The canvas is new, so there is no transform to reset.
-    let _ = context.translate(middle.x, middle.y);
-    let _ = context.scale(pixel_ratio, pixel_ratio);
-    let ink: &RawContext = context.unchecked_ref();
     let tone = palette.fill.get(kind.tone)?;
-    context.begin_path();
-    circle(&context, 0.0, 0.0, Mark::DOT_RADIUS - Mark::DOT_OUTLINE / 2.0);
-    ink.set_fill(if kind.is_filled { tone } else { palette.colour(Ink::Card) });
-    ink.set_stroke(tone);
-    context.set_line_width(Mark::DOT_OUTLINE);
-    context.fill();
-    context.stroke();
-    let painted = context.get_image_data(0.0, 0.0, f64::from(side), f64::from(side)).ok()?;
-    let pixels = painted.data().0.chunks_exact(4).map(|pixel| [pixel[0], pixel[1], pixel[2], pixel[3]]).collect();
+    let pixels = rasterise(side, &|context| {
+        // These calls fail only for invalid numbers. The canvas is new, so there is no transform to reset.
+        let _ = context.translate(middle.x, middle.y);
+        let _ = context.scale(pixel_ratio, pixel_ratio);
+        let ink: &RawContext = context.unchecked_ref();
+        context.begin_path();
+        circle(context, 0.0, 0.0, Mark::DOT_RADIUS - Mark::DOT_OUTLINE / 2.0);
+        ink.set_fill(if kind.is_filled { tone } else { palette.colour(Ink::Card) });
+        ink.set_stroke(tone);
+        context.set_line_width(Mark::DOT_OUTLINE);
+        context.fill();
+        context.stroke();
+    })?;
     Some(Sprite { side: side as usize, pixels })
 }
 

@@ -30,6 +30,7 @@ const HIT_RADIUS: f64 = 14.0;
 const PAGE_PX: f64 = 240.0;
 
 /// The plot and its painter, shared between the component and its listeners.
+#[derive(Default)]
 struct Chart {
     plot: RefCell<Plot>,
     painter: RefCell<Option<Painter>>,
@@ -40,15 +41,6 @@ struct Chart {
 }
 
 impl Chart {
-    fn new() -> Self {
-        Self {
-            plot: RefCell::default(),
-            painter: RefCell::default(),
-            synced: Cell::new((u32::MAX, 0, 0)),
-            drag: Cell::new(None),
-        }
-    }
-
     fn paint(&self, store: &Store) {
         let mut painter = self.painter.borrow_mut();
         let Some(painter) = &mut *painter else { return };
@@ -156,12 +148,8 @@ fn controls(
         symbol("diagram.farther", "−", zoom(1.0 / 1.5)),
     ];
     if !is_large {
-        buttons.push(button(
-            store,
-            "button button-small",
-            "diagram.enlarge",
-            store.action(ViewChange::Open(Dialog::Diagram)),
-        ));
+        let enlarge = store.action(ViewChange::Open(Dialog::Diagram));
+        buttons.push(button(store, "button button-small", "diagram.enlarge", enlarge));
     }
     html! { <div class="actions diagram-controls">{ row(buttons) }</div> }
 }
@@ -353,7 +341,6 @@ fn use_painting(store: &Store, chart: &Rc<Chart>, canvas: &NodeRef, filter: Filt
     use_effect(move || chart.paint(&store));
 }
 
-/// The properties of [`Diagram`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct DiagramProps {
     /// Whether the diagram fills a dialog instead of a panel.
@@ -365,7 +352,7 @@ pub(crate) struct DiagramProps {
 #[component]
 pub(crate) fn Diagram(&DiagramProps { is_large }: &DiagramProps) -> Html {
     let store = &use_store(Watch::topics(Topics::SCENE.and(Topics::TIMELINE)).and_view());
-    let chart = use_ref(Chart::new);
+    let chart = use_ref(Chart::default);
     let filter = use_state_eq(|| Filter::ALL);
     let axis = use_state_eq(|| Axis::Order);
     let canvas = use_node_ref();

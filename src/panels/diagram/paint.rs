@@ -1,6 +1,6 @@
 //! The canvas that the space-time diagram is drawn on.
 
-use crate::cluster::canvas::{RawContext, circle, resize};
+use crate::cluster::canvas::{RawContext, circle, context_of, resize};
 use crate::cluster::palette::Palette;
 use consistory_scene::Tone;
 use consistory_scene::figure::{Align, Ink};
@@ -23,7 +23,7 @@ pub(super) struct Painter {
 
 impl Painter {
     pub(super) fn new(canvas: HtmlCanvasElement) -> Option<Self> {
-        let context: CanvasRenderingContext2d = canvas.get_context("2d").ok().flatten()?.dyn_into().ok()?;
+        let context = context_of(&canvas)?;
         let dash = js_sys::Array::of2(&Pen::DASHES[0].into(), &Pen::DASHES[1].into()).into();
         let no_dash = js_sys::Array::new().into();
         Some(Self { canvas, context, palette: Palette::default(), dash, no_dash, pen: None })

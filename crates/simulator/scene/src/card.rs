@@ -1,5 +1,6 @@
 //! Node cards and clients.
 
+use crate::chart::fraction;
 use crate::{Text, Tone};
 use consistory_kernel::{ProcessId, Time};
 
@@ -83,11 +84,7 @@ pub struct TimerArc {
 impl TimerArc {
     /// Returns the fraction that remains at `time`, from 1 down to 0.
     pub fn remaining(&self, time: Time) -> f64 {
-        let total = self.fires_at.saturating_sub(self.armed_at).max(1);
-        let left = self.fires_at.saturating_sub(time).min(total);
-        #[expect(clippy::cast_precision_loss, reason = "durations stay far below 2^52 microseconds")]
-        let fraction = left as f64 / total as f64;
-        fraction
+        fraction(self.fires_at.saturating_sub(time), self.fires_at.saturating_sub(self.armed_at).max(1))
     }
 }
 

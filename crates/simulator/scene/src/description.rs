@@ -15,12 +15,9 @@ impl Scene {
             let names: Vec<&str> = ids.iter().filter_map(|id| self.name(*id).map(String::as_str)).collect();
             Arg::Plain(names.join(", "))
         };
-        let describe_side = |(number, ids): (i64, &Vec<ProcessId>)| {
-            text!("figure.side", number = Arg::Number(number), members = name_list(ids))
-        };
+        let describe_side = |(number, ids): (i64, &Vec<_>)| text!("figure.side", number, members = name_list(ids));
         let mut lines: Vec<Text> = (1..).zip(&sides).map(describe_side).collect();
-        let clients = self.clients.iter().map(|client| client.id);
-        let on_no_side: Vec<ProcessId> = clients.filter(|id| sides.iter().all(|side| !side.contains(id))).collect();
+        let on_no_side: Vec<_> = self.client_ids().filter(|id| sides.iter().all(|side| !side.contains(id))).collect();
         if !sides.is_empty() && !on_no_side.is_empty() {
             lines.push(text!("figure.no-side", members = name_list(&on_no_side)));
         }
@@ -37,8 +34,7 @@ impl Message {
         sort::by_key(&mut pending, |message| message.is_routine);
         let mut lines: Vec<Text> = pending.iter().take(LISTED_MAX).map(|message| message.describe()).collect();
         if pending.len() > LISTED_MAX {
-            let count = i64::try_from(pending.len() - LISTED_MAX).unwrap_or(i64::MAX);
-            lines.push(text!("figure.more-messages", count = Arg::Number(count)));
+            lines.push(text!("figure.more-messages", count = pending.len() - LISTED_MAX));
         }
         lines
     }
@@ -51,7 +47,6 @@ impl Message {
             (None, Fate::Held { .. }) => "figure.message.held",
             (None, Fate::Travelling) => "figure.message",
         };
-        let text = text!(key, from = self.flight.from, to = self.flight.to);
-        text.with("message", Arg::Text(Box::new(self.label.clone())))
+        text!(key, from = self.flight.from, to = self.flight.to, message = &self.label)
     }
 }

@@ -1,5 +1,6 @@
 //! Messages in flight.
 
+use crate::chart::fraction;
 use crate::{Text, Tone};
 use consistory_kernel::{MessageId, ProcessId, StepId, Time};
 
@@ -107,10 +108,6 @@ impl Flight {
             Fate::Doomed { at } => time.min(at),
             Fate::Held { since } => time.min(since),
         };
-        let total = self.arrives_at.saturating_sub(self.sent_at).max(1);
-        let elapsed = now.saturating_sub(self.sent_at).min(total);
-        #[expect(clippy::cast_precision_loss, reason = "durations stay far below 2^52 microseconds")]
-        let fraction = elapsed as f64 / total as f64;
-        fraction
+        fraction(now.saturating_sub(self.sent_at), self.arrives_at.saturating_sub(self.sent_at).max(1))
     }
 }

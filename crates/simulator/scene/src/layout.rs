@@ -1,5 +1,6 @@
 //! Node layouts in normalised coordinates: x and y range from -1 to 1, and y points down.
 
+use crate::graphics::as_length;
 use core::f64::consts::TAU;
 
 /// A position in the cluster view.
@@ -51,9 +52,7 @@ pub fn ring(index: usize, count: usize) -> Point {
     if count == 2 {
         return Point { x: if index == 0 { -1.0 } else { 1.0 }, y: 0.0 };
     }
-    #[expect(clippy::cast_precision_loss, reason = "a ring has far fewer than 2^52 places")]
-    let turn = index as f64 / count as f64;
-    on_circle(turn)
+    on_circle(as_length(index) / as_length(count))
 }
 
 /// Returns the point on the unit circle at a fraction of a full turn, clockwise from 12 o'clock.
@@ -73,11 +72,7 @@ pub fn tree(nodes: u16) -> Vec<Point> {
 pub fn rows(counts: &[u16]) -> Vec<Point> {
     let last = counts.len().saturating_sub(1).max(1);
     // Maps the fraction `index / total` to the range from -1 to 1.
-    let coordinate = |index: usize, total: usize| {
-        #[expect(clippy::cast_precision_loss, reason = "there are far fewer than 2^52 cards")]
-        let fraction = index as f64 / total as f64;
-        fraction * 2.0 - 1.0
-    };
+    let coordinate = |index: usize, total: usize| as_length(index) / as_length(total) * 2.0 - 1.0;
     let row = |(number, count): (usize, &u16)| {
         let y = coordinate(number, last);
         let count = usize::from(*count);

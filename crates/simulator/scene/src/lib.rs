@@ -148,6 +148,14 @@ impl Scene {
         self.cards.iter().find(|card| card.id == id)
     }
 
+    pub(crate) fn node_ids(&self) -> impl Iterator<Item = ProcessId> {
+        self.cards.iter().map(|card| card.id)
+    }
+
+    pub(crate) fn client_ids(&self) -> impl Iterator<Item = ProcessId> {
+        self.clients.iter().map(|client| client.id)
+    }
+
     /// Returns whether the cluster is small enough to be viewed as one of its nodes sees it.
     pub fn has_node_views(&self) -> bool {
         self.crowd.is_none() && self.cards.len() <= NODE_VIEW_NODES_MAX
@@ -182,9 +190,8 @@ impl Scene {
 
     /// Returns the groups of the partition, followed by one for each node that is in none. Empty without a partition.
     pub fn sides(&self) -> Vec<Vec<ProcessId>> {
-        let is_isolated =
-            |id: &ProcessId| !self.groups.is_empty() && self.groups.iter().all(|group| !group.contains(id));
-        let isolated = self.cards.iter().map(|card| card.id).filter(is_isolated);
+        let is_grouped = |id: &ProcessId| self.groups.is_empty() || self.groups.iter().any(|group| group.contains(id));
+        let isolated = self.node_ids().filter(|id| !is_grouped(id));
         self.groups.iter().cloned().chain(isolated.map(|id| vec![id])).collect()
     }
 

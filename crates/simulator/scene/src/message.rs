@@ -100,13 +100,7 @@ impl Message {
 
     /// Describes a message in flight by its name alone.
     pub fn new(flight: Flight) -> Self {
-        Self {
-            label: flight.name.clone(),
-            flight,
-            delivery: Delivery::Pending,
-            is_routine: false,
-            content: None,
-            loss: None,
-        }
+        let label = flight.name.clone();
+        Self { flight, label, delivery: Delivery::Pending, is_routine: false, content: None, loss: None }
     }
 }

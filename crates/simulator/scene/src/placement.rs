@@ -63,12 +63,8 @@ impl KeyRing {
             }
         }
         let nodes = (0..).map(ProcessId).zip(self.nodes.iter().map(|position| at(*position, 1.0))).collect();
-        Some(KeyRingGeometry {
-            circle,
-            nodes,
-            keys: self.keys.iter().map(|(position, _)| at(*position, 1.0)).collect(),
-            names,
-        })
+        let keys = self.keys.iter().map(|(position, _)| at(*position, 1.0)).collect();
+        Some(KeyRingGeometry { circle, nodes, keys, names })
     }
 }
 

@@ -87,6 +87,11 @@ impl Rect {
         others.iter().all(|other| self.gap(*other) >= gap)
     }
 
+    /// Returns whether any two of `rects` are at least `gap` apart.
+    pub(crate) fn are_apart(rects: &[Self], gap: f64) -> bool {
+        rects.iter().enumerate().all(|(index, rect)| rect.is_clear_of(&rects[..index], gap))
+    }
+
     /// Returns the rectangle's point that is nearest to `point`.
     pub(crate) fn nearest(self, point: Point) -> Point {
         Point { x: point.x.max(self.left()).min(self.right()), y: point.y.max(self.top()).min(self.bottom()) }

@@ -70,7 +70,7 @@ impl Route {
     }
 
     pub(crate) fn straight(start: Point, end: Point) -> Self {
-        Self::along(quadratic(start, start.toward(end, 0.5), end))
+        Self::along(straight(start, end))
     }
 
     /// Creates a curve from centre to centre that bends sideways, and ends `gap` from each box.
@@ -109,12 +109,14 @@ impl Route {
 
     /// Returns the position at `progress`, from 0 to 1.
     pub fn at(&self, progress: f64) -> Point {
-        self.on_curve(self.parameter(progress))
+        on_curve(self.curve, self.parameter(progress))
     }
 
     /// Returns the control point of the quadratic curve with the same ends and middle as a [piece](Self::piece).
     pub fn control_between(&self, from: f64, to: f64) -> Point {
-        quadratic_control(self.piece(from, to))
+        // This inverts `quadratic`.
+        let [a, b, c, d] = self.piece(from, to);
+        a.toward(d, 0.5).toward(b.toward(c, 0.5), 1.5)
     }
 
     /// Returns the cubic curve between two progress values.
@@ -154,10 +156,6 @@ impl Route {
     fn parameter(&self, progress: f64) -> f64 {
         self.first + (self.last - self.first) * progress
     }
-
-    fn on_curve(&self, parameter: f64) -> Point {
-        on_curve(self.curve, parameter)
-    }
 }
 
 /// Evaluates a cubic curve by De Casteljau's algorithm, with a parameter of its own for each round.
@@ -178,16 +176,16 @@ pub(crate) fn quadratic(start: Point, control: Point, end: Point) -> [Point; 4] 
     [start, start.toward(control, 2.0 / 3.0), end.toward(control, 2.0 / 3.0), end]
 }
 
-/// The inverse of [`quadratic`].
-fn quadratic_control([a, b, c, d]: [Point; 4]) -> Point {
-    a.toward(d, 0.5).toward(b.toward(c, 0.5), 1.5)
+/// Returns the cubic form of a straight line.
+pub(crate) fn straight(start: Point, end: Point) -> [Point; 4] {
+    quadratic(start, start.toward(end, 0.5), end)
 }
 
 /// Finds by bisection the curve parameter at which the route leaves `rect`.
 fn edge(route: &Route, rect: Rect, mut inside: f64, mut outside: f64) -> f64 {
     for _ in 0..20 {
         let middle = f64::midpoint(inside, outside);
-        if rect.contains(route.on_curve(middle)) {
+        if rect.contains(on_curve(route.curve, middle)) {
             inside = middle;
         } else {
             outside = middle;

@@ -89,10 +89,7 @@ impl Step {
 
     /// Returns whether the step is about a message. `name` and `label` are the message's translated name and label.
     pub(crate) fn is_about(&self, flight: &Flight, name: &str, label: &str) -> bool {
-        match self.focus() {
-            Some(focus) => focus.iter().any(|subject| subject == flight.kind()),
-            None => mentions(&self.caption, name) || self.mentions_label(label),
-        }
+        self.is_about_routine(flight, label) || (self.focus().is_none() && mentions(&self.caption, name))
     }
 
     /// Returns whether the step is about a routine message, such as a heartbeat. The message then stays prominent.
@@ -102,13 +99,9 @@ impl Step {
     pub(crate) fn is_about_routine(&self, flight: &Flight, label: &str) -> bool {
         match self.focus() {
             Some(focus) => focus.iter().any(|subject| subject == flight.kind()),
-            None => self.mentions_label(label),
+            // The first word of the label is enough.
+            None => mentions(&self.caption, label.split([' ', '(']).next().unwrap_or_default()),
         }
-    }
-
-    /// Returns whether the caption mentions the first word of a label.
-    fn mentions_label(&self, label: &str) -> bool {
-        mentions(&self.caption, label.split([' ', '(']).next().unwrap_or_default())
     }
 }
 

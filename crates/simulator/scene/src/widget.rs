@@ -60,11 +60,8 @@ pub struct Editor {
 impl Editor {
     /// Returns the visible text, without the deleted spans.
     pub fn text(&self) -> String {
-        self.stretches
-            .iter()
-            .filter(|(.., is_removed)| !is_removed)
-            .map(|(characters, ..)| characters.as_str())
-            .collect()
+        let visible = self.stretches.iter().filter(|(.., is_removed)| !is_removed);
+        visible.map(|(characters, ..)| characters.as_str()).collect()
     }
 }
 

@@ -135,8 +135,6 @@ fn sitemap(site_url: &str, files: &[File]) -> File {
             }
         }
     };
-    (
-        SITEMAP.to_owned(),
-        format!("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n{}\n", sitemap.into_string()).into_bytes(),
-    )
+    let document = format!("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n{}\n", sitemap.into_string());
+    (SITEMAP.to_owned(), document.into_bytes())
 }

@@ -131,7 +131,7 @@ impl Rendering {
             let after = Point { x: area.right() + GAP, ..area.centre };
             self.marks.write(label.to_owned(), after, FONT, Align::Start, Ink::Text);
         } else if FONT.width(label) <= area.width {
-            self.marks.write(label.to_owned(), area.centre, FONT, Align::Middle, Ink::Text);
+            self.marks.write_centred(label.to_owned(), area.centre, FONT, Ink::Text);
         }
     }
 
@@ -144,9 +144,8 @@ impl Rendering {
             Style::Band(opacity) => self.draw_marks(Style::Cells(opacity), look, &[area]),
             Style::Line | Style::Steps => {
                 let ends = [area.left(), area.right()].map(|x| Point { x, ..centre });
-                self.marks
-                    .shapes
-                    .extend([Shape::line(&ends, Ink::Tone(TONES[look]), line::THICK), marker(look, centre)]);
+                let sample = Shape::line(&ends, Ink::Tone(TONES[look]), line::THICK);
+                self.marks.shapes.extend([sample, marker(look, centre)]);
             }
         }
     }

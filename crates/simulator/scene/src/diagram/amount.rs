@@ -168,9 +168,7 @@ impl Element for Amount {
                 Fill::Pending => shape.tinted(part.tone).stroked(ink, line::THIN).dashed(),
             });
         }
-        let title = canvas.translate(&self.title);
-        item.title = Some(title.clone());
-        canvas.describe(title);
+        canvas.set_title(&mut item, canvas.translate(&self.title));
         canvas.add(Layer::Content, item);
         if let Some(number) = &self.number {
             let remaining = rect.width - start - NUMBER_GAP;

@@ -7,7 +7,7 @@
 
 use super::canvas::{Canvas, Layer};
 use crate::graphics::scale::{dashes, font_size, line, space};
-use crate::graphics::{Align, Font, Ink, Item, Shape, Target, as_length};
+use crate::graphics::{Font, Ink, Item, Shape, Target, as_length};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone, sort};
 use consistory_kernel::ProcessId;
@@ -97,7 +97,7 @@ impl Bracket {
         let spine = depth - font.size - label_gap;
         let ink = Ink::Tone(self.tone);
         let key = format!("bracket/{level}");
-        let mut item = Item::new(&key, Rect::around_points(&[point(*start, 0.0), point(*end, depth)]));
+        let mut item = Item::around(&key, &[point(*start, 0.0), point(*end, depth)]);
         item.shapes = self.lines(&runs, spine, &point);
         canvas.routing.obstacles.add(&[point(*start, spine), point(*end, spine)]);
 
@@ -124,7 +124,7 @@ impl Bracket {
         if is_upright {
             item.write_upward(label, at, font, ink);
         } else {
-            item.write(label, at, font, Align::Middle, ink);
+            item.write_centred(label, at, font, ink);
         }
         canvas.add(Layer::Lines, item);
         self.describe_and_link(canvas);
@@ -163,7 +163,7 @@ impl Bracket {
     /// that a caption which uses them links to the members.
     fn describe_and_link(&self, canvas: &mut Canvas<'_>) {
         let label = canvas.translate(&self.label);
-        let names: Vec<String> = self.members.iter().map(|id| canvas.name_of(&(*id).into())).collect();
+        let names: Vec<String> = self.members.iter().map(|id| canvas.name(*id)).collect();
         canvas.describe(format!("{label}: {}", names.join(", ")));
         let words = match &self.mention {
             Some(other_names) => format!("{}|{label}", canvas.translate(other_names)),

@@ -48,7 +48,7 @@ impl Callout {
         let slots = canvas.routing.columns.as_ref().filter(|columns| columns.rows.contains(&self.node));
         let card = slots.map_or(card, |columns| card.with_right(columns.slots.left));
         let key = format!("callout/{}/{}", self.text.key, self.node.0);
-        canvas.describe(format!("{}: {}", canvas.name_of(&self.node.into()), canvas.translate(&self.text)));
+        canvas.describe(format!("{}: {}", canvas.name(self.node), canvas.translate(&self.text)));
         // A partition line and its lost messages need the space more than routine progress does.
         let near = if self.tone == Tone::Good && !canvas.sizing.scene.groups.is_empty() { 0.0 } else { NEAR };
         let forms = [

@@ -7,7 +7,7 @@ use super::overlay::Stroke;
 use super::sizing::Sizing;
 use crate::chart::{Plane, as_value, widest};
 use crate::graphics::scale::{height, line, space, symbol};
-use crate::graphics::{Align, Font, Ink, Item, Shape, as_length, floor_count};
+use crate::graphics::{Align, Font, Ink, Item, Obstacles, Shape, floor_count};
 use crate::layout::Point;
 use crate::{LineStyle, Plot, Rect, Text, Tone, Widget};
 
@@ -136,14 +136,12 @@ impl Chart {
     /// Places each label near its point, preferring positions that cover no line or dot.
     fn paint_labels(&self, canvas: &mut Canvas<'_>, plane: &Plane) {
         let plot = plane.rect;
-        let segments = self.lines.iter().flat_map(|(_, values)| values.windows(2));
-        let sample_segment = |pair: &[(u64, u64)]| {
-            let [from, to] = [pair[0], pair[1]].map(|value| plane.at(as_values(value)));
-            let parts = floor_count(from.distance(to) / SAMPLE_DISTANCE) + 1;
-            (0..=parts).map(move |part| from.toward(to, as_length(part) / as_length(parts)))
-        };
-        let dots = self.dots.iter().map(|(_, value)| plane.at(as_values(*value)));
-        let drawn_points: Vec<Point> = segments.flat_map(sample_segment).chain(dots).collect();
+        let mut lines = Obstacles::default();
+        for (_, values) in &self.lines {
+            lines.add(&values.iter().map(|value| plane.at(as_values(*value))).collect::<Vec<_>>());
+        }
+        let mut drawn_points = lines.points(SAMPLE_DISTANCE);
+        drawn_points.extend(self.dots.iter().map(|(_, value)| plane.at(as_values(*value))));
         for (index, (value, label)) in self.labels.iter().enumerate() {
             let at = plane.at(as_values(*value));
             let width = label.natural_width(canvas);
@@ -162,7 +160,7 @@ impl Chart {
                 drawn_points.iter().any(|point| Rect { centre: *centre, width, height: height::TEXT }.contains(*point))
             });
             canvas.describe(label.describe(canvas));
-            canvas.float(&format!("{}/label/{index}", self.key), label.clone(), centres, true);
+            canvas.float_required(&format!("{}/label/{index}", self.key), label.clone(), centres);
         }
     }
 }
@@ -199,10 +197,9 @@ impl Element for Chart {
             let points: Vec<Point> = values.iter().map(|value| plane.at(as_values(*value))).collect();
             item.shapes.push(stroke.apply(Shape::polyline(&points)));
         }
-        let dot = |(tone, value): &(Tone, _)| {
-            Shape::circle(plane.at(as_values(*value)), symbol::DOT).filled(Ink::Tone(*tone))
-        };
-        item.shapes.extend(self.dots.iter().map(dot));
+        for (tone, value) in &self.dots {
+            item.shapes.push(Shape::circle(plane.at(as_values(*value)), symbol::DOT).filled(Ink::Tone(*tone)));
+        }
         canvas.add(Layer::Lines, item);
         self.paint_labels(canvas, &plane);
     }

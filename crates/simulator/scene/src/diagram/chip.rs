@@ -181,12 +181,8 @@ impl Chip {
 
     /// Returns the box alone, with the text as its tooltip.
     pub(super) fn without_text(&self) -> Self {
-        Self {
-            text: Text::plain(""),
-            shorter: None,
-            title: self.title.clone().or(Some(self.text.clone())),
-            ..self.clone()
-        }
+        let title = self.title.clone().or(Some(self.text.clone()));
+        Self { text: Text::plain(""), shorter: None, title, ..self.clone() }
     }
 
     pub(super) fn is_bar(&self) -> bool {
@@ -300,6 +296,7 @@ impl Chip {
         let thickness = if self.is_strong { line::THICK } else { line::THIN };
         let shape = || Shape::rounded(rect, radius::CHIP);
         let outlined = || shape().filled(Ink::Card).stroked(border, thickness);
+        let dashed = |shape: Shape| shape.stroked(tone, thickness).dashed();
         let (shapes, ink) = match self.style {
             Style::Bare => (Vec::new(), ink),
             Style::Outlined => (vec![outlined()], ink),
@@ -307,11 +304,10 @@ impl Chip {
             Style::Tinted => (vec![outlined(), shape().tinted(self.tone)], Ink::Text),
             Style::Solid => (vec![shape().filled(tone).stroked(tone, thickness)], Ink::Upon(self.tone)),
             Style::Pale => (vec![shape().filled(Ink::Card), shape().shaded(tone, opacity::PALE)], Ink::Text),
-            Style::Dashed if is_neutral => (vec![shape().filled(Ink::Card).stroked(tone, thickness).dashed()], ink),
-            Style::Dashed | Style::Expiring => (
-                vec![shape().filled(Ink::Card), shape().tinted(self.tone).stroked(tone, thickness).dashed()],
-                Ink::Text,
-            ),
+            Style::Dashed if is_neutral => (vec![dashed(shape().filled(Ink::Card))], ink),
+            Style::Dashed | Style::Expiring => {
+                (vec![shape().filled(Ink::Card), dashed(shape().tinted(self.tone))], Ink::Text)
+            }
             Style::Missing => (vec![shape().stroked(Ink::Tone(Tone::Bad), line::THIN).dashed()], Ink::Faint),
             Style::Faint => (vec![shape().filled(Ink::Card).stroked(Ink::Line, line::THIN)], Ink::Faint),
             Style::Bar(thousandths) => {

@@ -157,8 +157,7 @@ impl Element for Chips {
             start = end;
         }
         canvas.anchor(&self.key, rect);
-        let described: Vec<String> = entries.iter().map(|(_, chip)| chip.describe(canvas)).collect();
-        canvas.describe(described.join(", "));
+        canvas.describe(canvas.list(entries.iter().map(|(_, chip)| chip)));
     }
 }
 

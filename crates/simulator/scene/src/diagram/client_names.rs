@@ -42,7 +42,7 @@ impl Element for ClientNames {
     }
 
     fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
-        placed.extend(sizing.scene.clients.iter().map(|client| client.id));
+        placed.extend(sizing.scene.client_ids());
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {

@@ -100,8 +100,7 @@ impl ConflictFact {
         let border = Shape::rounded(rect, radius::CHIP).filled(Ink::Card).stroked(Ink::Tone(self.tone), line::REGULAR);
         let mut item = Item::new(key, rect).with(border);
         item.write_centred(shown, rect.centre, font, Ink::of_text(self.tone));
-        item.title = Some(full_text.clone());
-        canvas.describe(full_text);
+        canvas.set_title(&mut item, full_text);
         canvas.add(Layer::Above, item);
     }
 
@@ -133,8 +132,7 @@ impl ConflictFact {
             }
             described.push(text);
         }
-        item.title = Some(described.join(", "));
-        canvas.describe(described.join(", "));
+        canvas.set_title(&mut item, described.join(", "));
         canvas.add(Layer::Above, item);
     }
 }

@@ -74,11 +74,8 @@ type Line<'a> = Vec<(&'a Block, Rect)>;
 impl Row {
     /// Wraps the row into as few lines as possible for a width, and returns those lines as a vertical stack.
     fn lines(&self, sizing: &Sizing<'_>, width: f64) -> Stack<Line<'_>> {
-        let fits = |blocks_per_line: &usize| {
-            self.0
-                .chunks(*blocks_per_line)
-                .all(|line| horizontal_stack(line, sizing).least() <= width + WIDTH_TOLERANCE)
-        };
+        let fits_line = |line| horizontal_stack(line, sizing).least() <= width + WIDTH_TOLERANCE;
+        let fits = |blocks_per_line: &usize| self.0.chunks(*blocks_per_line).all(fits_line);
         let count = self.0.len();
         // Try one line, then two lines and so on, with the blocks divided evenly among the lines.
         let mut blocks_per_line_to_try = (1..=count).map(|line_count| count.div_ceil(line_count));

@@ -13,7 +13,6 @@ use crate::graphics::scale::{line, radius, space};
 use crate::graphics::{Font, Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Rect, Tone};
-use consistory_kernel::ProcessId;
 
 /// The greatest number of places at which one fact's number is repeated.
 const PLACES_MAX: usize = 4;
@@ -76,11 +75,6 @@ fn number_place(canvas: &Canvas<'_>, place: Rect) -> Option<Point> {
     points.map(|point| inside.nearest(point)).find(|point| digit(*point).is_clear_of(canvas.covered(), 0.0))
 }
 
-/// Returns the processes that are drawn on a time axis. The list is empty if the diagram has no time axis.
-fn processes_on_time_axis<'a>(canvas: &'a Canvas<'_>) -> &'a [ProcessId] {
-    &canvas.routing.past.lanes
-}
-
 /// Returns the box of an anchor. A text that does not fit into its element may be drawn as a label beside the element.
 /// The box then includes the label.
 fn find(canvas: &Canvas<'_>, anchor: &Anchor) -> Option<Rect> {
@@ -107,7 +101,7 @@ fn places(canvas: &Canvas<'_>, alert: &Alert, fact: &ConflictFact, tone: Tone) -
         let boxes = match anchor {
             Anchor::Key(_) => &mut elements,
             // Skip a process on a time axis. Its card is at the start of the axis, far from the time of the fact.
-            Anchor::Process(id) if processes_on_time_axis(canvas).contains(id) => continue,
+            Anchor::Process(id) if canvas.routing.past.lanes.contains(id) => continue,
             Anchor::Process(_) => &mut processes,
         };
         if let Some(rect) = find(canvas, anchor)

@@ -7,7 +7,7 @@ use super::canvas::{Canvas, Layer};
 use super::routing::{Carried, Carrier};
 use super::sizing::Sizing;
 use crate::graphics::scale::{breakpoint, line, radius, space};
-use crate::graphics::{Align, Font, Ink, Item, Length, Shape, Stack, Target, as_length};
+use crate::graphics::{Font, Ink, Item, Length, Shape, Stack, Target, as_length};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;
@@ -104,10 +104,8 @@ impl FanRow {
     }
 
     fn paint_card(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        canvas.place(self.id, rect.left_part(NAME_WIDTH));
-        canvas.set_outline(self.id, rect);
-        canvas.set_frame(rect, None);
-        canvas.describe_process(self.id);
+        canvas.place_framed(self.id, rect.left_part(NAME_WIDTH), rect, None);
+        canvas.describe(canvas.name(self.id));
         canvas.reserved.content.push(rect);
         canvas.add(Layer::Frames, canvas.frame_background(self.id, rect));
         self.content.paint(canvas, content_area(rect));
@@ -210,23 +208,16 @@ impl Fan {
             let corner = Point { x: start.x, ..end };
             [start, corner, corner, end]
         };
-        let mut item = Item::new(&format!("line/{}", row.id.0), Rect::around_points(&curve));
+        let key = format!("line/{}", row.id.0);
+        let plain_line = || Item::around(&key, &curve).with(Shape::curve(curve).stroked(Ink::Line, line::REGULAR));
         // Draw no arrow across a partition, since it would suggest that messages get through.
-        let stroke = if canvas.routing.separates(self.source, row.id) { None } else { row.stroke };
-        match stroke {
-            Some(stroke) => {
-                let has_head = true;
-                stroke.draw(&mut item, curve, has_head);
-            }
-            None => item.shapes.push(Shape::curve(curve).stroked(Ink::Line, line::REGULAR)),
+        match row.stroke.filter(|_| !canvas.routing.separates(self.source, row.id)) {
+            Some(stroke) => canvas.add(Layer::Lines, stroke.arrow(&key, curve)),
+            None => canvas.add(Layer::Frames, plain_line()),
         }
-        canvas.add(if stroke.is_some() { Layer::Lines } else { Layer::Frames }, item);
         // Make all messages from the source to this row travel on the line.
-        canvas.routing.carriers.push(Carrier {
-            carries: Carried::Link(self.source, row.id),
-            curve,
-            is_labelled: false,
-        });
+        let carries = Carried::Link(self.source, row.id);
+        canvas.routing.carriers.push(Carrier { carries, curve, is_labelled: false });
         let mut back = curve;
         back.reverse();
         // Messages back to the source also travel on the line. Only the messages that are now in flight are registered,
@@ -245,13 +236,12 @@ fn paint_group(canvas: &mut Canvas<'_>, key: &str, name: &Text, cards: Rect, wid
     let mut item = Item::new(key, cards.union(strip));
     item.shapes.push(Shape::rounded(item.bounds, radius::CARD).tinted(Tone::Muted));
     if Font::BOLD.width(&name) <= width {
-        item.write(name.clone(), strip.centre, Font::BOLD, Align::Middle, Ink::Soft);
+        item.write_centred(name.clone(), strip.centre, Font::BOLD, Ink::Soft);
     } else if Font::BOLD.width(&name) <= strip.height {
         item.write_upward(name.clone(), strip.centre, Font::BOLD, Ink::Soft);
     }
-    item.title = Some(name.clone());
     canvas.vocabulary.add(&name, Tone::Neutral, Target::Item(key.to_owned()));
-    canvas.describe(name);
+    canvas.set_title(&mut item, name);
     canvas.add(Layer::Regions, item);
     canvas.reserved.has_shaded_groups = true;
 }
@@ -303,20 +293,12 @@ impl Element for Fan {
                 let cards = Rect::from_top_left(left, top, right - left, row_spacing * as_length(rows.len()) - gap);
                 // The group's box extends a quarter of the gap beyond its cards, so that two boxes do not touch.
                 let margin = gap / 4.0;
-                paint_group(
-                    canvas,
-                    &format!("group/{index}"),
-                    name,
-                    cards.expanded(margin),
-                    spacing.group_width - margin,
-                );
+                let key = format!("group/{index}");
+                paint_group(canvas, &key, name, cards.expanded(margin), spacing.group_width - margin);
             }
             for row in rows {
-                self.paint_line(
-                    canvas,
-                    row,
-                    Rect::from_top_left(area.left(), top, spacing.lines_width, row_spacing - gap),
-                );
+                let strip = Rect::from_top_left(area.left(), top, spacing.lines_width, row_spacing - gap);
+                self.paint_line(canvas, row, strip);
                 let width = if row.bar.is_some() { spacing.card_width } else { right - left };
                 row.paint_card(canvas, Rect::from_top_left(left, top, width, row_spacing - gap));
                 if let Some(bar) = &row.bar {

@@ -122,10 +122,8 @@ impl Element for Frame {
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
         let width = width.min(self.width(sizing) * WIDTH_GROWTH_MAX);
-        self.head_height(sizing)
-            + self.headline_height(sizing, width)
-            + self.content.least_height(sizing, width - 2.0 * inset(sizing))
-            + 2.0 * inset(sizing)
+        let content_height = self.content.least_height(sizing, width - 2.0 * inset(sizing));
+        self.head_height(sizing) + self.headline_height(sizing, width) + content_height + 2.0 * inset(sizing)
     }
 
     fn is_flexible(&self) -> bool {
@@ -151,11 +149,9 @@ impl Element for Frame {
             Head::Card(id) => {
                 let is_headline_beside = self.headline.is_some() && self.headline_height(&sizing, rect.width) <= 0.0;
                 let width = if is_headline_beside { self.head_width(&sizing) } else { head.width };
-                canvas.place(*id, head.left_part(width));
-                canvas.set_outline(*id, rect);
-                canvas.set_frame(rect, self.tone);
+                canvas.place_framed(*id, head.left_part(width), rect, self.tone);
                 canvas.owner = Some(*id);
-                canvas.describe_process(*id);
+                canvas.describe(canvas.name(*id));
                 canvas.frame_background(*id, rect)
             }
             Head::Title { key, title } => {
@@ -206,9 +202,8 @@ impl Element for Value {
         let width = font.width(&text) + INSET;
         let centre = Point { x: rect.right() - width / 2.0, ..rect.centre };
         let mut item = Item::new(&self.key, Rect { centre, width, height: height::CHIP });
-        item.write(text, centre, font, Align::Middle, Ink::Text);
-        item.title = Some(full.clone());
+        item.write_centred(text, centre, font, Ink::Text);
+        canvas.set_title(&mut item, full);
         canvas.add(Layer::Content, item);
-        canvas.describe(full);
     }
 }

@@ -5,11 +5,12 @@
 use super::block::{Element, into_block};
 use super::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer};
 use super::chip::Chip;
-use super::overlay::{Stroke, straight};
+use super::overlay::Stroke;
 use super::sizing::Sizing;
 use crate::graphics::scale::{dashes, font_size, height, line, radius, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape, as_length};
 use crate::layout::Point;
+use crate::route::straight;
 use crate::{Rect, Text, Tone};
 
 /// The width of the lanes' names.
@@ -142,7 +143,7 @@ impl IndexLine {
 
     fn paint_entries(&self, canvas: &mut Canvas<'_>, grid: &Grid) {
         let axis = [grid.left, grid.right].map(|x| Point { x, y: grid.axis });
-        let mut item = Item::new(&format!("{}/axis", self.key), Rect::around_points(&axis));
+        let mut item = Item::around(&format!("{}/axis", self.key), &axis);
         let entry_box = |(index, entry): (usize, &Chip)| {
             let centre = Point { x: grid.x(2 * index + 1), y: grid.axis };
             fitting_box(entry, canvas, centre, grid.entry_rooms[index])
@@ -173,12 +174,8 @@ impl IndexLine {
         let ink = Ink::Tone(lane.tone);
         let font = Font::bold(font_size::SMALL);
         let name = Rect::from_top_left(grid.left - NAME_WIDTH, y - CHIP_HEIGHT / 2.0, NAME_WIDTH, CHIP_HEIGHT);
-        Chip::plain(&lane.name).bare().strong().tone(lane.tone).paint(
-            canvas,
-            &format!("{}/lane/{index}", self.key),
-            name,
-            Align::Start,
-        );
+        let name_chip = Chip::plain(&lane.name).bare().strong().tone(lane.tone);
+        name_chip.paint(canvas, &format!("{}/lane/{index}", self.key), name, Align::Start);
         for mark in &lane.marks {
             let [left, right] = if mark.is_on_entry() {
                 let middle = grid.x(mark.first);
@@ -193,18 +190,12 @@ impl IndexLine {
             }
             let rect = Rect::from_top_left(left, y - MARK_HEIGHT / 2.0, right - left, MARK_HEIGHT);
             let mut item = Item::new(&format!("{}/lock/{index}/{}/{}", self.key, mark.first, mark.last), rect);
+            let circle = || Shape::circle(rect.centre, MARK_HEIGHT / 2.0);
+            let gap_word = || canvas.translate(&Text::key("figure.gap"));
             let (shape, text, text_ink) = match mark.kind {
-                LockKind::ExclusiveEntry => {
-                    (Shape::circle(rect.centre, MARK_HEIGHT / 2.0).filled(ink), "X".to_owned(), Ink::Upon(lane.tone))
-                }
-                LockKind::SharedEntry => {
-                    (Shape::circle(rect.centre, MARK_HEIGHT / 2.0).filled(Ink::Card), "S".to_owned(), ink)
-                }
-                LockKind::Gap => (
-                    Shape::rounded(rect, radius::CHIP).tinted(lane.tone),
-                    canvas.translate(&Text::key("figure.gap")),
-                    ink,
-                ),
+                LockKind::ExclusiveEntry => (circle().filled(ink), "X".to_owned(), Ink::Upon(lane.tone)),
+                LockKind::SharedEntry => (circle().filled(Ink::Card), "S".to_owned(), ink),
+                LockKind::Gap => (Shape::rounded(rect, radius::CHIP).tinted(lane.tone), gap_word(), ink),
             };
             item.shapes.push(shape.stroked(ink, line::THIN));
             let is_under_request =
@@ -212,9 +203,7 @@ impl IndexLine {
             if mark.is_on_entry() || (!is_under_request && font.fits(&text, rect.width - space::S)) {
                 item.write_centred(text, rect.centre, font, text_ink);
             }
-            let title = canvas.translate(&mark.title);
-            item.title = Some(title.clone());
-            canvas.describe(title);
+            canvas.set_title(&mut item, canvas.translate(&mark.title));
             canvas.add(Layer::Content, item);
         }
     }
@@ -234,9 +223,8 @@ impl IndexLine {
         let has_own_lock = lane.marks.iter().any(|mark| mark.is_on_entry() && mark.first == request.place);
         let direction = if rivals_above % 2 == 0 { 1.0 } else { -1.0 };
         let shift = if has_own_lock { direction * (chip_box.width + MARK_HEIGHT + space::S) / 2.0 } else { 0.0 };
-        let x = (grid.x(request.place) + shift)
-            .min(grid.right - chip_box.width / 2.0)
-            .max(grid.left + chip_box.width / 2.0);
+        let half_width = chip_box.width / 2.0;
+        let x = (grid.x(request.place) + shift).min(grid.right - half_width).max(grid.left + half_width);
         let rect = Rect { centre: Point { x, y: grid.lane_y(index) }, ..chip_box };
         let key = format!("{}/request/{index}", self.key);
         let backing = Shape::rounded(rect, radius::CHIP).filled(Ink::Card);
@@ -252,10 +240,9 @@ impl IndexLine {
         let start = Point { x: rect.centre.x + arrow_shift, y: rect.centre.y + y_direction * rect.height / 2.0 };
         let end =
             Point { x: grid.x(request.place) + arrow_shift, y: grid.lane_y(blocker) - y_direction * MARK_HEIGHT / 2.0 };
-        let mut arrow = Item::new(&format!("{key}/arrow"), Rect::around_points(&[start, end]));
-        let has_head = true;
-        Stroke::thick(request.chip.tone).draw(&mut arrow, straight(start, end), has_head);
-        canvas.add(Layer::Labels, arrow);
+        let arrow = Item::around(&format!("{key}/arrow"), &[start, end]);
+        let shapes = Stroke::thick(request.chip.tone).arrow_shapes(straight(start, end)).into();
+        canvas.add(Layer::Labels, Item { shapes, ..arrow });
     }
 }
 
@@ -387,8 +374,7 @@ impl Element for IndexLine {
         }
         let heading = self.heading.clone().bare().strong();
         heading.paint(canvas, &format!("{}/heading", self.key), top, Align::Start);
-        let entries: Vec<String> = self.entries.iter().map(|entry| entry.describe(canvas)).collect();
-        canvas.describe(format!("{}: {}", heading.describe(canvas), entries.join(", ")));
+        canvas.describe(format!("{}: {}", heading.describe(canvas), canvas.list(&self.entries)));
         self.paint_entries(canvas, &grid);
         for index in 0..self.lanes.len() {
             self.paint_locks(canvas, &grid, index);

@@ -1,12 +1,13 @@
-//! [`Label`]: text without a box.
+//! [`Label`]: text without a box, and [`Input`]: a label that the page replaces by a text field.
 
 use super::block::{Element, into_block};
 use super::canvas::{CHARACTER, Canvas, Layer};
-use super::sizing::Sizing;
-use super::sizing::Verdicts;
-use crate::graphics::{Align, Font, Ink, Item, as_length, floor_count};
+use super::sizing::{Sizing, Verdicts};
+use crate::graphics::scale::client;
+use crate::graphics::{Font, Ink, Item, as_length, floor_count};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
+use consistory_kernel::ProcessId;
 
 /// Centred text that wraps. It reserves one line. Text that does not fit gets a smaller font.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,7 +23,7 @@ pub struct Label {
 impl Label {
     /// Creates a secondary text, such as a caption.
     pub fn new(text: Text) -> Self {
-        Self { text, shorter: None, during_question: None, font: Font::REGULAR, ink: Ink::Soft, key: None }
+        Self { font: Font::REGULAR, ink: Ink::Soft, ..Self::heading(text) }
     }
 
     /// Creates a heading.
@@ -32,7 +33,7 @@ impl Label {
 
     /// Creates a large text for the value that matters most.
     pub fn large(text: Text) -> Self {
-        Self { text, shorter: None, during_question: None, font: Font::LARGE, ink: Ink::Text, key: None }
+        Self { font: Font::LARGE, ..Self::heading(text) }
     }
 
     /// Sets the tone. [`Tone::Neutral`] is the colour of ordinary text.
@@ -92,7 +93,7 @@ impl Label {
         item.title = is_truncated.then(|| text.clone());
         for (index, line) in lines.into_iter().enumerate() {
             let at = Point { x: rect.centre.x, y: top + (as_length(index) + 0.5) * self.font.line_height() };
-            item.write(line, at, self.font, Align::Middle, self.ink);
+            item.write_centred(line, at, self.font, self.ink);
         }
         canvas.add(Layer::Content, item);
         canvas.describe(text);
@@ -121,4 +122,34 @@ impl Element for Label {
     }
 }
 
-into_block!(Label);
+/// The place where the page shows a node's [`Editor`](crate::Editor). Pictures show a label there instead.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Input {
+    node: ProcessId,
+    label: Label,
+}
+
+impl Input {
+    /// Reserves a line for the editor of `node`. `label` shows the same text.
+    pub fn new(node: ProcessId, label: Label) -> Self {
+        Self { node, label }
+    }
+}
+
+impl Element for Input {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        self.label.width(sizing)
+    }
+
+    fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
+        client::HEIGHT
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let rect = Rect { height: client::HEIGHT, ..rect };
+        self.label.paint(canvas, rect);
+        canvas.reserve_input(self.node, rect);
+    }
+}
+
+into_block!(Label, Input);

@@ -33,9 +33,7 @@ mod containers;
 mod evidence;
 mod fan;
 mod frame;
-pub(crate) mod gestures;
 mod index_line;
-mod input;
 mod label;
 mod lanes;
 mod logs;
@@ -51,7 +49,6 @@ mod processes;
 mod queue;
 mod replicas;
 mod ring;
-mod role;
 pub(crate) mod routing;
 mod schedule;
 mod seats;
@@ -73,10 +70,8 @@ pub use chips::Chips;
 pub use conflict::{Conflict, ConflictFact, SkippedRule};
 pub use fan::{Fan, FanRow};
 pub use frame::Frame;
-pub use gestures::Gestures;
 pub use index_line::{IndexLane, IndexLine, IndexMark, IndexRequest};
-pub use input::Input;
-pub use label::Label;
+pub use label::{Input, Label};
 pub use lanes::{LanePoint, Lanes};
 pub(crate) use logs::Slots;
 pub use logs::{Arrangement, Boundary, DrawnEntry, EntryLabel, Log, Logs, Remark};
@@ -84,12 +79,11 @@ pub use note::Note;
 pub use overlay::{Anchor, Arrow, Stroke};
 pub use overlay_network::{Leaf, Mesh, Peer, Tie, Trie};
 pub use pipeline::{Pipeline, PipelineLine};
-pub use process_lines::LanePartition;
-pub use process_lines::{DrawnPartition, DrawnPast, DrawnTrail};
+pub use process_lines::{DrawnPartition, DrawnPast, DrawnTrail, Gestures, LanePartition};
 pub use queue::ClientQueue;
 pub use replicas::{Coordinator, Replica, Replicas};
 pub use ring::Ring;
-pub(crate) use role::Role;
+pub(crate) use routing::Role;
 pub use schedule::{Schedule, ScheduleLine};
 pub use seats::Seats;
 pub use sequence::Sequence;
@@ -167,14 +161,8 @@ pub enum AlertAge {
 impl Alert {
     /// Creates an alert that marks nothing.
     pub fn new(sentence: Text) -> Self {
-        Self {
-            sentence,
-            marked: Vec::new(),
-            conflict: None,
-            age: AlertAge::Earlier,
-            is_numbered: true,
-            shown: Vec::new(),
-        }
+        let age = AlertAge::Earlier;
+        Self { sentence, marked: Vec::new(), conflict: None, age, is_numbered: true, shown: Vec::new() }
     }
 
     /// Also marks these processes or elements. Those that the diagram no longer has are ignored.
@@ -219,12 +207,8 @@ impl Alert {
         let facts = self.conflict.iter().flat_map(|conflict| &conflict.facts);
         let rule = self.conflict.iter().flat_map(|conflict| &conflict.rule).map(|rule| rule.process);
         let processes = rule.chain(self.shown.iter().copied()).map(Anchor::Process);
-        self.marked
-            .iter()
-            .map(|(anchor, _)| anchor)
-            .chain(facts.flat_map(|fact| &fact.evidence))
-            .cloned()
-            .chain(processes)
+        let marked = self.marked.iter().map(|(anchor, _)| anchor);
+        marked.chain(facts.flat_map(|fact| &fact.evidence)).cloned().chain(processes)
     }
 
     /// Returns whether an element of the diagram shows the first fact. An alert without a conflict marks both facts.

@@ -4,7 +4,7 @@ use super::block::{Element, into_block};
 use super::canvas::{Canvas, Layer};
 use super::sizing::Sizing;
 use crate::graphics::scale::{breakpoint, font_size, height, line, radius, space};
-use crate::graphics::{Align, Font, Ink, Item, Shape, as_length, floor_count};
+use crate::graphics::{Font, Ink, Item, Shape, as_length, floor_count};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 
@@ -92,13 +92,7 @@ impl Note {
         let line_height = Font::sized(size).line_height();
         let first_y = rect.centre.y - (as_length(lines.len()) - 1.0) * line_height / 2.0;
         for (index, (line, font, ink)) in lines.into_iter().enumerate() {
-            item.write(
-                line,
-                Point { y: first_y + as_length(index) * line_height, ..rect.centre },
-                font,
-                Align::Middle,
-                ink,
-            );
+            item.write_centred(line, Point { y: first_y + as_length(index) * line_height, ..rect.centre }, font, ink);
         }
         item
     }

@@ -13,7 +13,7 @@ pub(super) fn explain(canvas: &mut Canvas<'_>) {
     let scene = canvas.sizing.scene;
     let view_width = canvas.view().width;
     let is_open = |id: &ProcessId| scene.groups.iter().all(|group| !group.contains(id));
-    let open: Vec<ProcessId> = scene.clients.iter().map(|client| client.id).filter(is_open).collect();
+    let open: Vec<ProcessId> = scene.client_ids().filter(is_open).collect();
     let has_time_axis = !canvas.routing.past.lanes.is_empty();
     let is_partitioned = !scene.groups.is_empty();
     let are_all_open = open.len() == scene.clients.len();
@@ -39,6 +39,5 @@ pub(super) fn explain(canvas: &mut Canvas<'_>) {
             centres.extend([client.centre.moved(-offset, 0.0), client.centre.moved(offset, 0.0)]);
         }
     }
-    let is_required = false;
-    canvas.float("open-clients", label, centres, is_required);
+    canvas.float("open-clients", label, centres);
 }

@@ -6,7 +6,7 @@ use super::routing::{Carried, Carrier};
 use crate::graphics::scale::{height, line, space, symbol};
 use crate::graphics::{Ink, Item, Shape};
 use crate::layout::Point;
-use crate::route::{on_curve, quadratic};
+use crate::route::{on_curve, quadratic, straight};
 use crate::{Rect, Tone, length};
 use consistory_kernel::ProcessId;
 
@@ -74,24 +74,16 @@ impl Stroke {
         if self.is_dashed { shape.dashed() } else { shape }
     }
 
-    /// Draws a cubic Bézier curve, with an arrowhead if `has_head`.
-    pub(super) fn draw(self, item: &mut Item, curve: [Point; 4], has_head: bool) {
-        item.shapes.push(self.apply(Shape::curve(curve)));
-        if has_head {
-            let size = if self.is_strong { symbol::LARGE_ARROWHEAD } else { symbol::ARROWHEAD };
-            item.shapes.push(Shape::arrowhead(on_curve(curve, 0.95), curve[3], size).filled(Ink::Tone(self.tone)));
-        }
+    /// Returns the shaft and the head of an arrow along a cubic Bézier curve.
+    pub(super) fn arrow_shapes(self, curve: [Point; 4]) -> [Shape; 2] {
+        let size = if self.is_strong { symbol::LARGE_ARROWHEAD } else { symbol::ARROWHEAD };
+        let head = Shape::arrowhead(on_curve(curve, 0.95), curve[3], size).filled(Ink::Tone(self.tone));
+        [self.apply(Shape::curve(curve)), head]
     }
-}
 
-/// Returns the cubic form of a straight line.
-pub(super) fn straight(start: Point, end: Point) -> [Point; 4] {
-    quadratic(start, start.toward(end, 0.5), end)
-}
-
-/// Queues a label on a curve, or beside it where the curve is covered.
-pub(super) fn label_curve(canvas: &mut Canvas<'_>, key: &str, curve: [Point; 4], label: &Chip) {
-    canvas.float(&format!("{key}/label"), label.clone(), label_positions(canvas, curve, label), true);
+    pub(super) fn arrow(self, key: &str, curve: [Point; 4]) -> Item {
+        Item { shapes: self.arrow_shapes(curve).into(), ..Item::around(key, &curve) }
+    }
 }
 
 /// Adds a curve that ends in a cross at the line of the partition, with a label near its start if there is room.
@@ -101,7 +93,7 @@ pub(super) fn stop(canvas: &mut Canvas<'_>, curve: [Point; 4], label: Option<&Ch
         let size = label.rect_at(canvas, curve[0], f64::MAX);
         let centres = size.beside_line(on_curve(curve, 0.2), curve[3], space::XXS);
         canvas.describe(label.describe(canvas));
-        canvas.float("stopped/label", label.clone(), centres.into(), false);
+        canvas.float("stopped/label", label.clone(), centres.into());
     }
 }
 
@@ -139,15 +131,8 @@ enum Curve {
 impl Arrow {
     /// Creates a straight arrow.
     pub fn new(from: impl Into<Anchor>, to: impl Into<Anchor>, stroke: Stroke) -> Self {
-        Self {
-            from: from.into(),
-            to: to.into(),
-            stroke,
-            label: None,
-            curve: Curve::Bent(0),
-            has_head: true,
-            carries: None,
-        }
+        let [from, to] = [from.into(), to.into()];
+        Self { from, to, stroke, label: None, curve: Curve::Bent(0), has_head: true, carries: None }
     }
 
     /// Adds a label. A text is written beside the arrow, and a chip on it.
@@ -208,14 +193,14 @@ impl Arrow {
         let from = canvas.name_of(&self.from);
         let to = canvas.name_of(&self.to);
         let key = format!("arrow/{:?}/{:?}", self.from, self.to);
-        let mut item = Item::new(&key, Rect::around_points(&curve));
         // A link that a partition interrupts leads nowhere.
         let is_cut = match (&self.from, &self.to) {
             (Anchor::Process(from), Anchor::Process(to)) => canvas.routing.separates(*from, *to),
             _ => false,
         };
         let stroke = if is_cut { Stroke::thin(Tone::Bad).dashed() } else { self.stroke };
-        stroke.draw(&mut item, curve, self.has_head && !is_cut);
+        let line = || Item::around(&key, &curve).with(stroke.apply(Shape::curve(curve)));
+        let item = if self.has_head && !is_cut { stroke.arrow(&key, curve) } else { line() };
         canvas.routing.obstacles.add_curve(curve);
         canvas.add(Layer::Lines, item);
         let label = self.label.as_ref().map(|label| format!(": {}", label.describe(canvas)));
@@ -224,7 +209,7 @@ impl Arrow {
             canvas.describe(format!("{from} → {to}{}", label.unwrap_or_default()));
         }
         if let Some(label) = &self.label {
-            label_curve(canvas, &key, curve, label);
+            canvas.float_required(&format!("{key}/label"), label.clone(), label_positions(canvas, curve, label));
         }
     }
 }

@@ -46,12 +46,9 @@ fn pill(canvas: &mut Canvas<'_>, chips: &[Chip]) -> Vec<Item> {
     }
     let height = CHIP_HEIGHT + GAP + if chips.iter().any(|chip| chip.tag.is_some()) { TAG_HEIGHT } else { 0.0 };
     let bounds = Rect { width: total_width + EXTRA_WIDTH, height, ..Rect::default() }.expanded(MARGIN);
-    let mut pill = Item::at("token", bounds);
     // The outline is inset by half a pixel, so that its stroke stays inside the bounds.
-    pill.shapes.push(
-        Shape::rounded(pill.bounds.expanded(-0.5), radius::CARD).filled(Ink::Card).stroked(Ink::Text, line::THIN),
-    );
-    let mut items = vec![pill];
+    let outline = Shape::rounded(bounds.expanded(-0.5), radius::CARD).filled(Ink::Card).stroked(Ink::Text, line::THIN);
+    let mut items = vec![Item::at("token", bounds).with(outline)];
     let mut left = -total_width / 2.0;
     for (index, (width, chip)) in shown.into_iter().enumerate() {
         let rect = Rect::from_top_left(left, -height / 2.0, width, height);

@@ -94,10 +94,7 @@ impl Peers {
         let height = self.frames.iter().map(|frame| frame.least_height(sizing, columns.width)).fold(0.0, f64::max);
         // Spare height is shared in proportion to how much each band may grow, so that all bands reach their greatest
         // height together.
-        let growing = |least, growth_max| {
-            let weight = growth_max;
-            Length::growing(least, weight).by_at_most(growth_max)
-        };
+        let growing = |least, growth_max| Length::growing(least, growth_max).by_at_most(growth_max);
         let is_stacked = self.frames.len() == 2 && columns.count == 1;
         let node_of = |frame: &Block| {
             let mut placed = Vec::new();
@@ -111,7 +108,7 @@ impl Peers {
             is_stacked && if is_cut_off(0) == is_cut_off(1) { index % 2 == 1 } else { is_cut_off(0) }
         };
         let add_clients = |stack: &mut Stack<Band<'_>>, below: bool| {
-            let clients = sizing.scene.clients.iter().map(|client| client.id).enumerate();
+            let clients = sizing.scene.client_ids().enumerate();
             let ids: Vec<ProcessId> =
                 clients.filter(|(index, id)| is_below(*index, *id) == below).map(|(_, id)| id).collect();
             for ids in ids.chunks(floor_count(total_width / client::WIDTH_MIN).max(1)) {
@@ -120,13 +117,11 @@ impl Peers {
         };
         // During a partition they stand between the cards, so that no stopped request runs through a card.
         let are_between = is_stacked && !sizing.scene.groups.is_empty();
+        // The requests need some room between a client and its card.
+        let request_gap = growing(0.0, if sizing.scene.clients.is_empty() { 0.0 } else { GAP_GROWTH_MAX });
         let mut stack = Stack::new();
         if !are_between {
             add_clients(&mut stack, false);
-        }
-        // The requests need some room between a client and its card.
-        let request_gap = growing(0.0, if sizing.scene.clients.is_empty() { 0.0 } else { GAP_GROWTH_MAX });
-        if !are_between {
             stack.gap(request_gap);
         }
         let row_gap = if is_stacked {
@@ -180,7 +175,7 @@ impl Element for Peers {
         for frame in &self.frames {
             frame.list_processes(sizing, placed);
         }
-        placed.extend(sizing.scene.clients.iter().map(|client| client.id));
+        placed.extend(sizing.scene.client_ids());
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {

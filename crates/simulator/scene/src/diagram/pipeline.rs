@@ -178,7 +178,7 @@ impl Element for Pipeline {
         for stage in &self.stages {
             stage.frame.list_processes(sizing, placed);
         }
-        placed.extend(sizing.scene.clients.iter().map(|client| client.id));
+        placed.extend(sizing.scene.client_ids());
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
@@ -234,8 +234,7 @@ impl PipelineLine {
         };
         self.heading.paint(canvas, &self.key, heading, Align::Start);
         self.paint_slots(canvas, slots);
-        let items: Vec<String> = self.items.iter().map(|item| item.describe(canvas)).collect();
-        let items = if items.is_empty() { "∅".to_owned() } else { items.join(", ") };
+        let items = if self.items.is_empty() { "∅".to_owned() } else { canvas.list(&self.items) };
         canvas.describe(format!("{}: {items}", self.heading.describe(canvas)));
     }
 
@@ -266,9 +265,8 @@ impl PipelineLine {
             if let Some(chip) = chips.next() {
                 paint_item(canvas, chip, chip.key.as_deref().unwrap_or(&key), slot);
             } else {
-                let mut empty = Item::new(&key, slot);
-                empty.shapes.push(Shape::rounded(slot, radius::CHIP).filled(Ink::Panel));
-                canvas.add(Layer::Lines, empty);
+                let empty = Shape::rounded(slot, radius::CHIP).filled(Ink::Panel);
+                canvas.add(Layer::Lines, Item::new(&key, slot).with(empty));
             }
         }
     }

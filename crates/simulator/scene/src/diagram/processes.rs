@@ -28,7 +28,7 @@ impl Processes {
     fn ids(&self, scene: &Scene) -> Vec<ProcessId> {
         match self {
             Self::Listed(ids) => ids.clone(),
-            Self::Clients => scene.clients.iter().map(|client| client.id).collect(),
+            Self::Clients => scene.client_ids().collect(),
         }
     }
 }
@@ -119,16 +119,12 @@ impl Arrangement {
     /// radius that puts one above the other. Either is enough to separate them.
     fn separations(&self, gap_across: f64) -> impl Iterator<Item = (f64, f64)> {
         let radius = |size: f64, distance: f64| size / distance.abs().max(f64::EPSILON);
-        let points = &self.points;
-        let pairs = points
-            .iter()
-            .enumerate()
-            .flat_map(|(index, later)| points[..index].iter().map(move |earlier| (earlier, later)));
-        pairs.map(move |(one, other)| {
-            (
-                radius(self.card_width + gap_across, one.x - other.x),
-                radius(self.card_height + self.gap, one.y - other.y),
-            )
+        let pairs_with_earlier = |(index, later)| self.points[..index].iter().map(move |earlier| (earlier, later));
+        let width = self.card_width + gap_across;
+        let height = self.card_height + self.gap;
+        let pairs = self.points.iter().enumerate().flat_map(pairs_with_earlier);
+        pairs.map(move |(one, other): (&Point, &Point)| {
+            (radius(width, one.x - other.x), radius(height, one.y - other.y))
         })
     }
 
@@ -157,14 +153,11 @@ impl Element for Cluster {
         let capped = width.min(self.width(sizing) * 1.15);
         let arrangement = Arrangement::new(sizing);
         // Small cards can be packed so closely that no label fits between them.
-        let room = if sizing.variant == Variant::Heading || sizing.is_slim {
-            sizing.message_room.min(MESSAGE_ROOM)
-        } else {
-            0.0
-        };
+        let has_small_cards = sizing.variant == Variant::Heading || sizing.is_slim;
+        let room = if has_small_cards { sizing.message_room.min(MESSAGE_ROOM) } else { 0.0 };
         room + match arrangement.radius_y(capped) {
             Some(radius_y) => arrangement.card_height + radius_y * arrangement.bounds.height,
-            None => grid_height(&nodes(sizing.scene), sizing, width),
+            None => grid_height(&sizing.scene.node_ids().collect::<Vec<_>>(), sizing, width),
         }
     }
 
@@ -173,11 +166,11 @@ impl Element for Cluster {
     }
 
     fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
-        placed.extend(nodes(sizing.scene));
+        placed.extend(sizing.scene.node_ids());
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let ids = nodes(canvas.sizing.scene);
+        let ids: Vec<ProcessId> = canvas.sizing.scene.node_ids().collect();
         let arrangement = Arrangement::new(&canvas.sizing);
         let Some(least_y) = arrangement.radius_y(rect.width) else { return place_in_grid(&ids, canvas, rect) };
         let Arrangement { bounds, card_height, .. } = arrangement;
@@ -201,8 +194,4 @@ impl Element for Cluster {
         canvas.cluster = Some(ring);
         canvas.traffic = Some(ring);
     }
-}
-
-fn nodes(scene: &Scene) -> Vec<ProcessId> {
-    scene.cards.iter().map(|card| card.id).collect()
 }

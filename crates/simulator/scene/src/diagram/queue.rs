@@ -7,7 +7,7 @@ use crate::graphics::card_parts::tag;
 use crate::graphics::scale::space;
 use crate::graphics::{Item, pill};
 use crate::layout::Point;
-use crate::{Arg, Text, Tone, text};
+use crate::{Text, Tone, text};
 use consistory_kernel::ProcessId;
 
 /// The requests that a busy client has not sent yet, and how often it has sent the current one.
@@ -32,9 +32,7 @@ impl ClientQueue {
             (true, false) => &["figure.queued", "figure.queued-briefly"],
             (false, _) => &["figure.attempt"],
         };
-        let text =
-            |key| text!(key, count = Arg::Number(self.queued.into()), attempt = Arg::Number(self.attempts.into()));
-        keys.iter().copied().map(text).collect()
+        keys.iter().copied().map(|key| text!(key, count = self.queued, attempt = self.attempts)).collect()
     }
 
     /// Draws the queue as a tag on the client's edge, at a place where the tag covers nothing else. If no place is
@@ -43,7 +41,7 @@ impl ClientQueue {
         let Some(client_box) = canvas.card(self.client) else { return };
         let pill = pill::outline(client_box);
         let wordings: Vec<String> = self.wordings().iter().map(|text| canvas.translate(text)).collect();
-        canvas.describe(format!("{}: {}", canvas.name_of(&self.client.into()), wordings[0]));
+        canvas.describe(format!("{}: {}", canvas.name(self.client), wordings[0]));
         // Returns a tag with this text at each possible place: the top right, the bottom right, the right and the left.
         let candidate_tags = |text: &String| {
             let tag_at = |left: f64, centre_y: f64| tag(text.clone(), Tone::Client, left, centre_y);
@@ -54,24 +52,17 @@ impl ClientQueue {
             let bottom_y = pill.bottom() + size.height / 2.0 - space::XS;
             let corner_x = pill.right() - (size.width / 2.0 + space::L).min(pill.width / 2.0);
             let side_offset = size.width / 2.0 - space::XS;
-            let centres = [
-                (corner_x, top_y),
-                (corner_x, bottom_y),
-                (pill.right() + side_offset, pill.centre.y),
-                (pill.left() - side_offset, pill.centre.y),
-            ];
-            centres
-                .map(|(x, y)| allowed_centres.nearest(Point { x, y }))
-                .map(|centre| tag_at(centre.x - size.width / 2.0, centre.y))
+            let corners = [top_y, bottom_y].map(|y| Point { x: corner_x, y });
+            let [right, left] =
+                [pill.right() + side_offset, pill.left() - side_offset].map(|x| Point { x, ..pill.centre });
+            let centres = [corners[0], corners[1], right, left].map(|centre| allowed_centres.nearest(centre));
+            centres.map(|centre| tag_at(centre.x - size.width / 2.0, centre.y))
         };
         // A tag may overlap its own client a little, which gives a negative gap. It must overlap nothing else.
         let is_free =
             |item: &Item| item.bounds.gap(pill) >= -space::S && canvas.is_free_except(item.bounds, Some(self.client));
         let fallback = || {
-            if self.queued == 0 {
-                return None;
-            }
-            let [corner, ..] = candidate_tags(wordings.last()?);
+            let [corner, ..] = candidate_tags(wordings.last().filter(|_| self.queued > 0)?);
             Some(corner)
         };
         let Some(item) = wordings.iter().flat_map(candidate_tags).find(is_free).or_else(fallback) else { return };

@@ -5,7 +5,7 @@
 
 use super::logs::Detours;
 use super::process_lines::DrawnPast;
-use super::{DrawnEntry, Role, Slots};
+use super::{DrawnEntry, Slots};
 use crate::graphics::{Item, Obstacles};
 use crate::layout::Point;
 use crate::{Rect, Scene, Status};
@@ -83,6 +83,36 @@ impl Routing {
     }
 }
 
+/// One of a node's roles, drawn apart from its card, such as the proposer of a node that is also an acceptor.
+///
+/// The role's messages, and those between the node and its clients, start and end at its element.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Role {
+    pub(crate) process: ProcessId,
+    pub(crate) key: String,
+    pub(crate) sends: &'static [&'static str],
+    pub(crate) receives: &'static [&'static str],
+}
+
+impl Role {
+    /// Creates the role that the element with `key` shows.
+    pub fn new(process: ProcessId, key: impl Into<String>) -> Self {
+        Self { process, key: key.into(), sends: &[], receives: &[] }
+    }
+
+    /// Sets the names of the messages that the role sends.
+    #[must_use]
+    pub fn sending(self, sends: &'static [&'static str]) -> Self {
+        Self { sends, ..self }
+    }
+
+    /// Sets the names of the messages that the role receives.
+    #[must_use]
+    pub fn receiving(self, receives: &'static [&'static str]) -> Self {
+        Self { receives, ..self }
+    }
+}
+
 /// A message in flight along a time axis.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct TimedFlight {
@@ -157,9 +187,6 @@ pub(crate) struct Reserved {
     pub(crate) timelines: Vec<Rect>,
     /// The areas that are left empty for messages.
     pub(crate) rooms: Vec<Rect>,
-    /// The areas of labels that are outside any content. A route avoids these areas, or crosses them by the shortest
-    /// way.
-    pub(crate) captions: Vec<Rect>,
     /// The areas that belong to a node besides its card. They stay on the node's side of a partition.
     pub(crate) parts: Vec<(ProcessId, Rect)>,
     /// The sides of the current partition, if the diagram has moved them apart.

@@ -6,12 +6,12 @@
 
 use super::block::{Element, into_block};
 use super::canvas::{CHIP_HEIGHT, Canvas, Layer};
-use super::overlay::straight;
 use super::sizing::Sizing;
 use super::{Chip, Stroke};
 use crate::graphics::scale::{client, font_size, height, line, radius, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape, Target, as_length, floor_count};
 use crate::layout::Point;
+use crate::route::straight;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;
 
@@ -88,31 +88,17 @@ struct Link {
 impl ScheduleLine {
     /// Creates a line with its results at the right. A line that continues an earlier one has no number.
     pub fn new(client: ProcessId, number: Option<u32>, text: Text, results: Vec<Chip>) -> Self {
-        Self {
-            client: Some(client),
-            number,
-            text,
-            longer: None,
-            preferred: Vec::new(),
-            is_small: false,
-            results,
-            is_error: false,
-        }
+        Self::of(Some(client), number, text, results)
+    }
+
+    fn of(client: Option<ProcessId>, number: Option<u32>, text: Text, results: Vec<Chip>) -> Self {
+        Self { client, number, text, longer: None, preferred: Vec::new(), is_small: false, results, is_error: false }
     }
 
     /// Creates a red line in a client's column. Without a client, the line spans all columns.
     pub fn error(client: Option<ProcessId>, text: Text) -> Self {
         let results = vec![Chip::plain("✗").bare().strong().tone(Tone::Bad)];
-        Self {
-            client,
-            number: None,
-            text,
-            longer: None,
-            preferred: Vec::new(),
-            is_small: false,
-            results,
-            is_error: true,
-        }
+        Self { is_error: true, ..Self::of(client, None, text, results) }
     }
 
     /// Sets a text that a wide column shows instead.
@@ -181,12 +167,8 @@ impl ScheduleLine {
         let rows_max = if self.is_small { floor_count(all_columns.height / height::TEXT).max(1) } else { 1 };
         let preferred_width = least_width(&text, font, rows_max) + self.padding(canvas);
         let width = preferred_width.min(self.cell_width_max(band)).max(column.width);
-        let cell = Rect::from_top_left(
-            column.left().min(all_columns.right() - width),
-            all_columns.top(),
-            width,
-            all_columns.height,
-        );
+        let cell_left = column.left().min(all_columns.right() - width);
+        let cell = Rect::from_top_left(cell_left, all_columns.top(), width, all_columns.height);
         // The results are aligned with the right end of the cell.
         let mut left = cell.right() - results_width;
         for (index, chip) in self.results.iter().enumerate() {
@@ -218,15 +200,14 @@ impl ScheduleLine {
             && band.width >= NUMBERED_SHEET_WIDTH_MIN
         {
             let at = Point { x: band.left() + NUMBER_WIDTH / 2.0 - 1.0, ..cell.centre };
-            item.write(number.to_string(), at, Font::REGULAR, Align::Middle, Ink::Faint);
+            item.write_centred(number.to_string(), at, Font::REGULAR, Ink::Faint);
         }
         // The tooltip and the description for screen readers have the client, the text and the results.
-        let client = self.client.map(|id| canvas.name_of(&id.into()));
+        let client = self.client.map(|id| canvas.name(id));
         let results = self.results.iter().map(|chip| chip.describe(canvas));
         let text = self.preferred.first().cloned().unwrap_or(text);
         let described = client.into_iter().chain([text]).chain(results).collect::<Vec<_>>().join(", ");
-        item.title = Some(described.clone());
-        canvas.describe(described);
+        canvas.set_title(&mut item, described);
         canvas.add(Layer::Lines, item);
         cell
     }
@@ -278,16 +259,11 @@ impl Column {
         let font = Font::bold(font_size::NAME);
         let mut item = Item::new(&format!("column/{}", self.client.0), heading);
         let mut at = Point { x: client.right() + INSET, ..heading.centre };
-        item.write(
-            canvas.fitted(&self.name, font, heading.right() + INSET - at.x),
-            at,
-            font,
-            Align::Start,
-            Ink::of_text(self.tone),
-        );
+        let name = canvas.fitted(&self.name, font, heading.right() + INSET - at.x);
+        item.write(name, at, font, Align::Start, Ink::of_text(self.tone));
         at.x += font.width(&self.name) + INSET;
         let status = canvas.translate(&self.status);
-        canvas.describe(format!("{}: {} {status}", canvas.name_of(&self.client.into()), self.name));
+        canvas.describe(format!("{}: {} {status}", canvas.name(self.client), self.name));
         if at.x + Font::REGULAR.width(&status) <= heading.right() + INSET {
             item.write(status, at, Font::REGULAR, Align::Start, Ink::Soft);
         }
@@ -317,19 +293,15 @@ impl Link {
         let mut item = Item::new(&key, from.union(to));
         let outline = |cell| Shape::rounded(cell, radius::CHIP).stroked(Ink::Tone(self.stroke.tone), line::THIN);
         item.shapes.extend([from, to].map(outline));
-        let has_head = true;
-        self.stroke.draw(&mut item, straight(start, end), has_head);
+        item.shapes.extend(self.stroke.arrow_shapes(straight(start, end)));
         canvas.add(Layer::Lines, item);
         let full_width = self.label.natural_width(canvas);
         // The label must not stick out beyond the two cells. If the full text would, the short text is used.
         let source_with_gutter = from.width * (1.0 + GUTTER_SHARE);
         let has_room = full_width + source_with_gutter <= from.union(to).width;
         let width = if has_room { full_width } else { self.label.short_width(canvas) };
-        let rect = Rect {
-            centre: Point { x: start.x + direction * (from.width * GUTTER_SHARE + INSET + width / 2.0), ..from.centre },
-            width,
-            height: font_size::SMALL,
-        };
+        let x = start.x + direction * (from.width * GUTTER_SHARE + INSET + width / 2.0);
+        let rect = Rect { centre: Point { x, ..from.centre }, width, height: font_size::SMALL };
         let around_cells = from.union(to).expanded(2.0 * INSET);
         if canvas.is_free(rect) && around_cells.encloses(rect) {
             self.label.paint(canvas, &format!("{key}/label"), rect, Align::Middle);
@@ -447,22 +419,15 @@ impl Element for Schedule {
             }
         }
         canvas.add(Layer::Frames, sheet);
-        let body = Rect::from_top_left(
-            rect.left(),
-            header.bottom(),
-            rect.width,
-            rect.height - HEADER_HEIGHT - self.footer_height(),
-        );
+        let body_height = rect.height - HEADER_HEIGHT - self.footer_height();
+        let body = Rect::from_top_left(rect.left(), header.bottom(), rect.width, body_height);
         canvas.reserved.content.push(body);
         let bands = self.bands(canvas, body);
         let first_visible = self.lines.len() - bands.len();
         let mut cells = Vec::new();
         for ((index, line), band) in self.lines.iter().enumerate().skip(first_visible).zip(bands) {
-            let tone = self
-                .columns
-                .iter()
-                .find(|column| Some(column.client) == line.client)
-                .map_or(Tone::Muted, |column| column.tone);
+            let own_column = self.columns.iter().find(|column| Some(column.client) == line.client);
+            let tone = own_column.map_or(Tone::Muted, |column| column.tone);
             let column = self.column_part(band, line.client);
             cells.push(line.paint(canvas, &format!("statement/{index}"), band, column, tone));
         }

@@ -4,9 +4,9 @@ use super::block::{Element, into_block};
 use super::canvas::{Canvas, Layer};
 use super::sizing::Sizing;
 use crate::graphics::scale::{font_size, line, space, symbol};
-use crate::graphics::{Align, Fill, Font, Ink, Item, Shape, as_length, from_middle};
+use crate::graphics::{Fill, Font, Ink, Item, Shape, as_length, from_middle};
 use crate::layout::Point;
-use crate::{Arg, Rect, Text, Tone};
+use crate::{IntoArg, Rect, Text, Tone};
 use consistory_kernel::ProcessId;
 
 /// The greatest radius of a seat.
@@ -47,8 +47,7 @@ impl Seats {
     /// Adds a wording of the label, which gets the arguments `count` and `needed`. The first wording that fits is used.
     #[must_use]
     pub fn label(mut self, label: Text) -> Self {
-        let number = |count: usize| Arg::Number(i64::try_from(count).unwrap_or(i64::MAX));
-        self.labels.push(label.with("count", number(self.members.len())).with("needed", number(self.needed)));
+        self.labels.push(label.with("count", self.members.len().into_arg()).with("needed", self.needed.into_arg()));
         self
     }
 
@@ -97,13 +96,13 @@ impl Seats {
         canvas.describe(format!("{}: {}", self.wording(canvas, font, f64::MAX), self.names(canvas).join(", ")));
         let mut items = self.circles(canvas, seats.centre, radius, GAP);
         let mut item = Item::at(&format!("{}/label", self.key), label);
-        item.write(text, Point::default(), font, Align::Middle, Ink::of_text(self.tone));
+        item.write_centred(text, Point::default(), font, Ink::of_text(self.tone));
         items.push(item);
         items
     }
 
     pub(super) fn names(&self, canvas: &Canvas<'_>) -> Vec<String> {
-        self.members.iter().map(|id| canvas.name_of(&(*id).into())).collect()
+        self.members.iter().map(|id| canvas.name(*id)).collect()
     }
 
     /// Returns the seats alone, in a row around a point.
@@ -133,7 +132,7 @@ impl Seats {
         item.fill = Some(Fill::Settled);
         if radius >= NAMED_RADIUS {
             let font = Font::bold(font(radius).size);
-            item.write(name.clone(), Point::default(), font, Align::Middle, Ink::Upon(self.tone));
+            item.write_centred(name.clone(), Point::default(), font, Ink::Upon(self.tone));
         }
         item
     }

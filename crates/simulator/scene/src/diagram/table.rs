@@ -70,15 +70,9 @@ impl Table {
     /// Converts the rows for a board, which shows their texts and the first highlight. `headings` are word keys.
     pub fn into_widget(self, caption: Text, headings: &'static [&'static str]) -> Widget {
         let present = self.rows.iter().position(|row| row.highlight.is_some());
-        let texts = |row: Row| {
-            row.cells.into_iter().map(|cell| cell.map_or_else(|| Text::plain(""), |chip| chip.text)).collect()
-        };
-        Widget::Table(crate::Table {
-            says: caption,
-            columns: headings,
-            rows: self.rows.into_iter().map(texts).collect(),
-            present,
-        })
+        let text = |cell: Option<Chip>| cell.map_or_else(|| Text::plain(""), |chip| chip.text);
+        let rows = self.rows.into_iter().map(|row| row.cells.into_iter().map(text).collect()).collect();
+        Widget::Table(crate::Table { says: caption, columns: headings, rows, present })
     }
 
     fn column_count(&self) -> usize {
@@ -93,11 +87,6 @@ impl Table {
         self.rows.iter().filter_map(move |row| row.cells.get(column)?.as_ref())
     }
 
-    /// Returns all columns at their natural widths.
-    fn measure(&self, canvas: &Canvas<'_>) -> Vec<Column> {
-        (0..self.column_count()).map(|index| self.column(index, &|chip| chip.natural_width(canvas))).collect()
-    }
-
     fn column(&self, index: usize, width_of: &dyn Fn(&Chip) -> f64) -> Column {
         let is_boxed = self.elastic.contains(&index) || self.cells(index).any(|chip| !chip.is_bare());
         let heading = self.headings.get(index).map_or(0.0, width_of);
@@ -110,7 +99,8 @@ impl Table {
 
     /// Returns the columns that are shown, from left to right.
     fn columns(&self, canvas: &Canvas<'_>, rect: Rect) -> Vec<Column> {
-        let mut columns = self.measure(canvas);
+        let natural_width = |chip: &Chip| chip.natural_width(canvas);
+        let mut columns: Vec<_> = (0..self.column_count()).map(|index| self.column(index, &natural_width)).collect();
         let room = rect.width - GAP_MIN;
         for index in 0..columns.len() {
             if total_width(&columns, GAP_MIN) > room {

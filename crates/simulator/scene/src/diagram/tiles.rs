@@ -97,18 +97,15 @@ impl Chip {
             let middle_y = y + 1.0;
             let rise = font.size / 4.0;
             let ends = [Point { x: -reach, y: middle_y + rise }, Point { x: reach, y: middle_y - rise }];
-            item.shapes.push(Shape::line(
-                &ends,
-                ink,
-                if font.size > font_size::VALUE { line::THICK } else { line::THIN },
-            ));
+            let width = if font.size > font_size::VALUE { line::THICK } else { line::THIN };
+            item.shapes.push(Shape::line(&ends, ink, width));
         }
-        item.write(canvas.fitted(&text, font, room), Point { x: 0.0, y }, font, Align::Middle, ink);
+        item.write_centred(canvas.fitted(&text, font, room), Point { x: 0.0, y }, font, ink);
         if has_tag {
             // The tag is about half as large as the text, or smaller if it would not fit.
             let size_for_width = (room - 2.0 * GAP) / Font::sized(1.0).width(&tag);
             let tag_font = Font::sized(font_size::at_most((font.size / 2.0 + 1.0).min(size_for_width)));
-            item.write(tag, Point { x: 0.0, y: y + font.size + 1.0 }, tag_font, Align::Middle, ink);
+            item.write_centred(tag, Point { x: 0.0, y: y + font.size + 1.0 }, tag_font, ink);
         }
         item
     }
@@ -152,9 +149,8 @@ fn paint_link(canvas: &mut Canvas<'_>, keys: &[String; 2], rise: f64) {
     } else {
         vec![from.nearest(above_from), above_from, above_to, to.nearest(above_to)]
     };
-    let mut item = Item::new(&format!("{}/edge", keys[1]), Rect::around_points(&points));
-    item.shapes.push(Stroke::thick(Tone::Muted).apply(Shape::rounded_polyline(&points, rise)));
-    canvas.add(Layer::Lines, item);
+    let link = Stroke::thick(Tone::Muted).apply(Shape::rounded_polyline(&points, rise));
+    canvas.add(Layer::Lines, Item::around(&format!("{}/edge", keys[1]), &points).with(link));
 }
 
 impl Element for Tiles {

@@ -3,11 +3,12 @@
 use super::block::{Element, into_block};
 use super::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, ROW};
 use super::chip::Chip;
-use super::overlay::{Stroke, straight};
+use super::overlay::Stroke;
 use super::sizing::Sizing;
 use crate::graphics::scale::{radius, space};
 use crate::graphics::{Align, Item, Shape, as_length};
 use crate::layout::Point;
+use crate::route::straight;
 use crate::{Rect, Text};
 
 /// The least and the greatest distance between the levels of a tree that grows downward.
@@ -151,11 +152,8 @@ impl Tree {
         if let Some(caption) = &self.caption {
             let size = caption.rect_at(canvas, centre, geometry.caption_width);
             let rect = if geometry.is_downward {
-                Rect {
-                    centre: Point { y: node.bottom() + CAPTION / 2.0 + space::XXS, ..centre },
-                    height: CAPTION - space::XXS,
-                    ..size
-                }
+                let centre = Point { y: node.bottom() + CAPTION / 2.0 + space::XXS, ..centre };
+                Rect { centre, height: CAPTION - space::XXS, ..size }
             } else {
                 Rect { centre: Point { x: node.right() + space::S + size.width / 2.0, ..centre }, ..size }
             };
@@ -167,23 +165,16 @@ impl Tree {
     }
 
     fn paint_edge(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, parent: Rect, node: Rect) {
-        let end = if geometry.is_downward {
-            Point { y: node.top(), ..node.centre }
-        } else {
-            Point { x: node.left(), ..node.centre }
-        };
         // The line to a node that is several levels away bends at the next level, so that it crosses no sibling.
-        let bend = if geometry.is_downward {
-            Point { y: (parent.centre.y + geometry.level).min(end.y), ..end }
+        let [end, bend] = if geometry.is_downward {
+            [node.top(), (parent.centre.y + geometry.level).min(node.top())].map(|y| Point { y, ..node.centre })
         } else {
-            Point { x: (parent.centre.x + geometry.level).min(end.x), ..end }
+            [node.left(), (parent.centre.x + geometry.level).min(node.left())].map(|x| Point { x, ..node.centre })
         };
         let start = parent.edge_toward(bend);
-        let key = format!("{}/edge", self.key);
-        let mut item = Item::new(&key, Rect::around_points(&[start, end]));
-        self.edge.draw(&mut item, straight(start, bend), false);
-        self.edge.draw(&mut item, straight(bend, end), false);
-        canvas.add(Layer::Lines, item);
+        let piece = |from, to| self.edge.apply(Shape::curve(straight(from, to)));
+        let item = Item::around(&format!("{}/edge", self.key), &[start, end]);
+        canvas.add(Layer::Lines, item.with(piece(start, bend)).with(piece(bend, end)));
     }
 
     fn paint_outline(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, bounds: Rect) {
@@ -205,7 +196,7 @@ impl Tree {
                 |away: f64| [-space::L, space::L].map(|y| Point { x: rect.left() - half - away, y: rect.centre.y + y });
             inside.into_iter().chain((0..4).flat_map(|steps| before(f64::from(steps) * CAPTION))).collect()
         };
-        canvas.float(&format!("{key}/label"), chip, centres, true);
+        canvas.float_required(&format!("{key}/label"), chip, centres);
     }
 
     /// Returns the text alternative: each node followed by its children in brackets.
@@ -214,13 +205,8 @@ impl Tree {
         let children: Vec<String> = self.children.iter().map(|child| child.describe(canvas)).collect();
         let children = (!children.is_empty()).then(|| format!("[{}]", children.join(", ")));
         let caption = self.caption.as_ref().map(|caption| caption.describe(canvas));
-        label
-            .into_iter()
-            .chain([self.chip.describe(canvas)])
-            .chain(caption)
-            .chain(children)
-            .collect::<Vec<_>>()
-            .join(" ")
+        let parts = [label, Some(self.chip.describe(canvas)), caption, children];
+        parts.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
 }
 

@@ -51,13 +51,8 @@ impl Figure {
             let anywhere = layout.width.max(layout.height);
             let in_frame =
                 || self.place_in_frame(group).filter(|rect| is_unused(rect) && avoids(*rect, &self.drawing.covered));
-            let found = best
-                .iter()
-                .copied()
-                .map(at)
-                .find(is_empty)
-                .or_else(in_frame)
-                .or_else(|| near(DETOUR_MAX).find(is_empty));
+            let at_best = best.iter().copied().map(at).find(is_empty);
+            let found = at_best.or_else(in_frame).or_else(|| near(DETOUR_MAX).find(is_empty));
             placed.push(found.or_else(|| near(anywhere).find(is_free)).or_else(|| near(anywhere).find(is_unused)));
         }
         placed
@@ -66,16 +61,12 @@ impl Figure {
     /// Returns the points at which the line through a group's place leaves its process, and reaches its receiver.
     pub fn ends_of_buttons(&self, Buttons { from, to, track, .. }: &Buttons<'_>, place: Rect) -> [Option<Point>; 2] {
         // Along a time axis, a message travels from line to line, far from the cards.
-        let end = |id: ProcessId, on_route: Option<Point>| {
+        let end = |id: ProcessId, progress: f64| {
             let outline = self.layout.outline(id)?;
-            on_route
-                .filter(|point| outline.distance(*point) > GRID)
-                .or_else(|| Some(edge_toward(outline, place.centre)))
+            let on_route = track.map(|track| track.position(progress)).filter(|point| outline.distance(*point) > GRID);
+            Some(on_route.unwrap_or_else(|| edge_toward(outline, place.centre)))
         };
-        [
-            end(*from, track.map(|track| track.position(0.0))),
-            to.and_then(|to| end(to, track.map(|track| track.position(1.0)))),
-        ]
+        [end(*from, 0.0), to.and_then(|to| end(to, 1.0))]
     }
 
     /// Returns the place of a node's timers at the end of its frame, if that is a wide row.

@@ -113,8 +113,3 @@ fn percentage(ppm: i32) -> String {
     let (percent, rest) = (ppm / 10_000, ppm % 10_000);
     if rest == 0 { format!("{sign}{percent}%") } else { format!("{sign}{percent}.{rest:04}%") }
 }
-
-impl QuorumProgress {
-    /// The greatest total that is drawn as dots.
-    pub(crate) const DOTS_MAX: u16 = 9;
-}

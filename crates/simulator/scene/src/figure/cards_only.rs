@@ -53,12 +53,8 @@ impl Layout {
         let regular =
             Variant::ALL.map(|variant| Attempt { variant, stretch: STRETCH_MAX, has_clients_beside: is_wide });
         let flat = |variant, has_clients_beside| Attempt { variant, stretch: STRETCH_MAX_SHORT, has_clients_beside };
-        let first_fitting = |attempts: &[Attempt]| {
-            attempts
-                .iter()
-                .map(|attempt| Self::with_variant(scene, inner_width, inner_height, *attempt))
-                .find(Self::fits)
-        };
+        let try_out = |attempt: &Attempt| Self::with_variant(scene, inner_width, inner_height, *attempt);
+        let first_fitting = |attempts: &[Attempt]| attempts.iter().map(try_out).find(Self::fits);
         let as_grid = || Self::as_grid(scene, inner_width, inner_height);
         let layout = first_fitting(&regular)
             .or_else(|| first_fitting(&[flat(Variant::Mini, !is_wide), flat(Variant::Mini, is_wide)]))
@@ -129,17 +125,15 @@ impl Layout {
         let Grid { card_scale, cards: boxes, clients } = best.unwrap_or_default();
         let variant = if card_scale >= MINI_SCALE_MIN { Variant::Mini } else { Variant::Tiny };
         let ring = Rect::around_points(&boxes.iter().map(|rect| rect.centre).collect::<Vec<_>>());
-        let cards = scene.cards.iter().map(|card| card.id).zip(boxes).collect();
+        let cards = scene.node_ids().zip(boxes).collect();
         Self::from_boxes((width, height), variant, (ring, false), cards, clients)
     }
 
     fn fits(&self) -> bool {
         let gap = self.variant.gap();
         let is_inside = |rect: &Rect| {
-            rect.left() >= 0.0
-                && rect.top() >= 0.0
-                && rect.left() + rect.width <= self.width
-                && rect.top() + rect.height <= self.height
+            let Point { x: left, y: top } = rect.corner();
+            left >= 0.0 && top >= 0.0 && left + rect.width <= self.width && top + rect.height <= self.height
         };
         self.cards.iter().enumerate().all(|(index, (_, card))| {
             let apart = |(_, other): &(ProcessId, Rect)| card.gap(*other) >= gap;

@@ -101,7 +101,7 @@ fn small_cards(scene: &Scene, width: f64, height: f64) -> Option<Layout> {
                 .iter()
                 .find_map(|&(card_width, gap)| spread(points, is_ring, area, (card_width, card_height), gap));
             if let Some((ring, boxes)) = fitting {
-                let cards = scene.cards.iter().map(|card| card.id).zip(boxes).collect();
+                let cards = scene.node_ids().zip(boxes).collect();
                 return Some(Layout::from_boxes((width, height), variant, (ring, is_ring), cards, clients));
             }
         }
@@ -116,12 +116,9 @@ fn clients(scene: &Scene, width: f64, height: f64) -> Boxes {
     let columns = count.div_ceil(rows.max(1)).max(1);
     let pitch = (width - GAP) / as_length(columns);
     let (regular_width, _) = CLIENT;
-    let (client_width, client_height) = if rows == 1 && pitch - GAP >= regular_width && height >= CLIENT_VIEW_HEIGHT_MIN
-    {
-        CLIENT
-    } else {
-        ((pitch - GAP).min(client::WIDTH), client::HEIGHT)
-    };
+    let is_roomy = rows == 1 && pitch - GAP >= regular_width && height >= CLIENT_VIEW_HEIGHT_MIN;
+    let small = ((pitch - GAP).min(client::WIDTH), client::HEIGHT);
+    let (client_width, client_height) = if is_roomy { CLIENT } else { small };
     let place = |(index, id): (usize, ProcessId)| {
         let x = GAP / 2.0 + pitch * (as_length(index % columns) + 0.5);
         // A ring's first nodes are on the right, so its clients are ordered from the right too.
@@ -129,7 +126,7 @@ fn clients(scene: &Scene, width: f64, height: f64) -> Boxes {
         let y = height - as_length(rows - index / columns) * (client_height + GAP) + client_height / 2.0;
         (id, Rect { centre: Point { x, y }, width: client_width, height: client_height })
     };
-    scene.clients.iter().map(|client| client.id).enumerate().map(place).collect()
+    scene.client_ids().enumerate().map(place).collect()
 }
 
 /// Returns the scene's own arrangement of the cards, followed by ones for narrower or lower views.
@@ -200,7 +197,5 @@ fn spread(
     let centre = Point { x: area.centre.x - bounds.centre.x * radius_x, y: area.centre.y - bounds.centre.y * radius_y };
     let place = |point: &Point| Point { x: centre.x + point.x * radius_x, y: centre.y + point.y * radius_y };
     let boxes: Vec<Rect> = points.iter().map(|point| Rect { centre: place(point), width, height }).collect();
-    let is_apart = |(index, one): (usize, &Rect)| boxes[..index].iter().all(|other| one.gap(*other) >= gap);
-    let fits = boxes.iter().enumerate().all(is_apart);
-    fits.then_some((Rect { centre, width: 2.0 * radius_x, height: 2.0 * radius_y }, boxes))
+    Rect::are_apart(&boxes, gap).then_some((Rect { centre, width: 2.0 * radius_x, height: 2.0 * radius_y }, boxes))
 }

@@ -1,8 +1,7 @@
 //! [`Drawing`]: a layer of a figure, which back ends only have to copy.
 
 use crate::Rect;
-use crate::diagram::gestures::LaneControl;
-use crate::diagram::process_lines::DrawnPast;
+use crate::diagram::process_lines::{DrawnPast, LaneControl};
 use crate::diagram::routing::Routing;
 use crate::graphics::Item;
 use consistory_kernel::ProcessId;

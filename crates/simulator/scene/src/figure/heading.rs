@@ -76,14 +76,7 @@ impl CardHeading {
 
     /// Returns the number of lines inside the card, including the name's.
     pub fn lines(&self) -> usize {
-        let mut lines = self.role.len();
-        if !self.is_role_raised {
-            lines += 1;
-        }
-        if self.badge_place == BadgePlace::Below {
-            lines += 1;
-        }
-        lines
+        usize::from(!self.is_role_raised) + self.role.len() + usize::from(self.badge_place == BadgePlace::Below)
     }
 }
 

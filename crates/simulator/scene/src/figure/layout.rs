@@ -126,7 +126,16 @@ impl Layout {
 
     /// Returns whether the ring is inside the view and above the note.
     pub(super) fn ring_fits(&self) -> bool {
-        Rect::from_top_left(0.0, 0.0, self.width, self.note_top).expanded(0.5).encloses(self.ring)
+        self.above_note().expanded(0.5).encloses(self.ring)
+    }
+
+    /// Returns the view without the diagram's note.
+    pub(super) fn above_note(&self) -> Rect {
+        Rect::from_top_left(0.0, 0.0, self.width, self.note_top)
+    }
+
+    pub(super) fn is_client(&self, id: ProcessId) -> bool {
+        self.clients.iter().any(|(client, _)| *client == id)
     }
 
     /// Converts all boxes to CSS pixels, and prepares the routing of messages between them.
@@ -142,17 +151,16 @@ impl Layout {
         for (_, port) in &mut self.ports {
             port.rect = port.rect.scaled(by);
         }
-        let Reserved { content, timelines, rooms, captions, division, .. } = &mut self.reserved;
+        let Reserved { content, timelines, rooms, division, .. } = &mut self.reserved;
         let sides = division.iter_mut().flat_map(|division| [&mut division.areas, &mut division.lines]);
-        for rect in [content, timelines, rooms, captions].into_iter().chain(sides).flatten() {
+        for rect in [content, timelines, rooms].into_iter().chain(sides).flatten() {
             *rect = rect.scaled(by);
         }
         self.routes.0.resize(self.ports.len().pow(2), OnceCell::new());
         self.router = Router {
-            area: Rect::from_top_left(0.0, 0.0, self.width, self.note_top).expanded(-space::XXS),
+            area: self.above_note().expanded(-space::XXS),
             cards: self.boxes().filter_map(|(id, _)| self.outline(*id)).collect(),
-            content: [&self.reserved.content[..], &self.reserved.timelines, &self.reserved.captions, &[self.buttons()]]
-                .concat(),
+            content: [&self.reserved.content[..], &self.reserved.timelines, &[self.buttons()]].concat(),
             rooms: self.reserved.rooms.clone(),
             glyph: self.glyph(),
             scale: self.scale,

@@ -26,7 +26,7 @@ pub mod schematic;
 mod tests;
 mod transition;
 
-pub use crate::diagram::gestures::LaneControl;
+pub use crate::diagram::process_lines::LaneControl;
 pub use crate::diagram::routing::ROUTE_LENGTH_MIN;
 pub use crate::graphics::LaneGrid;
 pub use crate::graphics::{Align, Font, Ink, Item, Link, Shape, Target, TextLine, TimerMark, Variant, Vocabulary};
@@ -49,10 +49,10 @@ pub use transition::{Sprite, Transition};
 use crate::diagram::canvas::Canvas;
 use crate::diagram::conflict::ConflictForm;
 use crate::diagram::sizing::{Sizing, Verdicts};
-use crate::diagram::{Anchor, Arrangement, Diagram};
+use crate::diagram::{Arrangement, Diagram};
 use crate::layout::Point;
 use crate::{Rect, Scene, Text};
-use picture::{Finisher, Picture};
+use picture::Finisher;
 use plan::Plan;
 
 /// A viewport below this height shows only the cards if the diagram does not fit.
@@ -250,23 +250,7 @@ impl Figure {
             plan::write_note(&mut canvas, diagram, below_area.expanded(-compact::GAP / 2.0));
         }
         let finisher = Finisher { sizing, scale: layout.scale, has_badges: true, translate };
-        let (picture, _) = finisher.finish(canvas.finish(area));
-        Self::of(layout, picture, diagram, step)
-    }
-
-    fn of(
-        layout: Layout,
-        Picture { drawing, faces, overlay, vocabulary }: Picture,
-        diagram: Option<&Diagram>,
-        step: &Step,
-    ) -> Self {
-        let alert = diagram.and_then(Diagram::recent_alert);
-        let target = |anchor| match anchor {
-            Anchor::Process(id) => Target::Process(id),
-            Anchor::Key(key) => Target::Item(key),
-        };
-        let violated = alert.iter().flat_map(|alert| alert.evidence()).map(target).collect();
-        Self { layout, drawing, faces, overlay, vocabulary, step: step.clone(), violated }
+        finisher.finish(canvas.finish(area), layout, diagram, step)
     }
 
     /// Returns its drawings, the topmost last.

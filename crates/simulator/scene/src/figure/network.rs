@@ -7,7 +7,7 @@ use super::partition::{Partition, PartitionLine, is_drawn_as_links};
 use crate::graphics::card_parts::{cross, tag};
 use crate::graphics::pill;
 use crate::graphics::scale::{dashes, line, opacity, radius, space, symbol};
-use crate::graphics::{Align, Font, Ink, Item, Shape};
+use crate::graphics::{Font, Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{KeyRingGeometry, Rect, Route, Scene, Tone};
 use consistory_kernel::ProcessId;
@@ -93,9 +93,7 @@ impl Drawing {
             Some((item, route))
         };
         for (from, to) in scene.flapping.iter().filter(|link| !scene.cuts.contains(link)) {
-            if let Some((item, _)) = link(LinkKind::Flapping, "flapping", *from, *to) {
-                drawing.items.push(item);
-            }
+            drawing.items.extend(link(LinkKind::Flapping, "flapping", *from, *to).map(|(item, _)| item));
         }
         for (index, (from, to, latency)) in scene.late.iter().enumerate() {
             let Some((mut item, route)) = link(LinkKind::Late, "late", *from, *to) else { continue };
@@ -120,10 +118,8 @@ impl Drawing {
             let is_both_ways = cuts.contains(&(to, from));
             let Some((mut item, route)) = link(LinkKind::Cut, "cut", from, to) else { continue };
             if !is_both_ways {
-                item.shapes.push(
-                    Shape::arrowhead(at(route, 0.9), at(route, 1.0), symbol::LARGE_ARROWHEAD)
-                        .filled(Ink::Tone(Tone::Bad)),
-                );
+                let head = Shape::arrowhead(at(route, 0.9), at(route, 1.0), symbol::LARGE_ARROWHEAD);
+                item.shapes.push(head.filled(Ink::Tone(Tone::Bad)));
             }
             // A link that is cut both ways is listed twice, and drawn once.
             if !is_both_ways || from < to {
@@ -226,7 +222,7 @@ impl KeyRingGeometry<'_> {
 fn cut_links(scene: &Scene, layout: &Layout) -> Vec<(ProcessId, ProcessId)> {
     let mut cuts = scene.cuts.clone();
     if is_drawn_as_links(layout, &scene.groups) {
-        let nodes = || scene.cards.iter().map(|card| card.id);
+        let nodes = || scene.node_ids();
         let is_cut = |(from, to): &(ProcessId, ProcessId)| {
             from != to && !scene.groups.iter().any(|group| group.contains(from) && group.contains(to))
         };
@@ -238,11 +234,10 @@ fn cut_links(scene: &Scene, layout: &Layout) -> Vec<(ProcessId, ProcessId)> {
 
 /// Returns the position along a route, from 0 to 1, that is nearest to `best` and not on a card.
 fn visible_fraction(route: &Route, layout: &Layout, best: f64) -> f64 {
-    let mut fractions =
-        (0..20).map(|step| f64::from(step) / 40.0).flat_map(|shift| [(best + shift).min(1.0), best - shift]);
-    fractions
-        .find(|fraction| layout.boxes().all(|(_, card)| card.distance(route.at(*fraction)) > space::L * layout.scale))
-        .unwrap_or(best)
+    let shifts = (0..20).map(|step| f64::from(step) / 40.0);
+    let is_clear = |at: Point| layout.boxes().all(|(_, card)| card.distance(at) > space::L * layout.scale);
+    let mut fractions = shifts.flat_map(|shift| [(best + shift).min(1.0), best - shift]);
+    fractions.find(|fraction| is_clear(route.at(*fraction))).unwrap_or(best)
 }
 
 /// Converts a point of a layout to the units of a drawing [over](Drawing::over) it.
@@ -268,7 +263,7 @@ fn hash_ring(geometry: &KeyRingGeometry<'_>, centre: &dyn Fn(ProcessId) -> Optio
     item.shapes.extend(geometry.keys.iter().copied().map(key_marker));
     item.shapes.retain(|shape| !shape.path.is_empty());
     for (at, name) in &geometry.names {
-        item.write((*name).to_owned(), *at, Font::REGULAR, Align::Middle, Ink::Text);
+        item.write_centred((*name).to_owned(), *at, Font::REGULAR, Ink::Text);
     }
     item
 }

@@ -5,19 +5,12 @@
 //! *standard face*, which shows its name and its state.
 
 use super::face::{Boxed, Face};
-use super::{Drawing, Vocabulary};
-use crate::diagram::canvas::{Painted, Placed, Slot};
+use super::{Drawing, Figure, Layout, Step, Target};
+use crate::diagram::canvas::{Painted, Slot};
 use crate::diagram::sizing::Sizing;
+use crate::diagram::{Anchor, Diagram};
 use crate::graphics::pill;
 use crate::{Card, Text};
-
-/// The drawn parts of a figure. See [`super::Figure`] for the meaning of each field.
-pub(super) struct Picture {
-    pub(super) drawing: Drawing,
-    pub(super) faces: Vec<Face>,
-    pub(super) overlay: Drawing,
-    pub(super) vocabulary: Vocabulary,
-}
 
 /// Performs the last step of drawing a diagram: it gives each process a face, and scales everything to CSS pixels.
 pub(super) struct Finisher<'a> {
@@ -30,8 +23,13 @@ pub(super) struct Finisher<'a> {
 }
 
 impl Finisher<'_> {
-    /// Returns the picture and the places of the processes. The caller makes the figure's layout from those places.
-    pub(super) fn finish(&self, mut painted: Painted) -> (Picture, Placed) {
+    pub(super) fn finish(
+        &self,
+        mut painted: Painted,
+        layout: Layout,
+        diagram: Option<&Diagram>,
+        step: &Step,
+    ) -> Figure {
         let scale = self.scale;
         let faces = painted.placed.slots.iter_mut().map(|slot| self.face(slot)).collect();
         for control in &mut painted.controls {
@@ -48,7 +46,13 @@ impl Finisher<'_> {
             routing: painted.routing,
         };
         let overlay = Drawing { items: painted.above, scale, ..Drawing::default() };
-        (Picture { drawing, faces, overlay, vocabulary: painted.vocabulary }, painted.placed)
+        let alert = diagram.and_then(Diagram::recent_alert);
+        let target = |anchor| match anchor {
+            Anchor::Process(id) => Target::Process(id),
+            Anchor::Key(key) => Target::Item(key),
+        };
+        let violated = alert.iter().flat_map(|alert| alert.evidence()).map(target).collect();
+        Figure { layout, drawing, faces, overlay, vocabulary: painted.vocabulary, step: step.clone(), violated }
     }
 
     /// Returns the face of the process in a slot.

@@ -8,7 +8,7 @@ use super::{Figure, HINT_HEIGHT_MIN, Layout, MARGIN_TOP, Step, Verdicts, Viewpor
 use crate::diagram::canvas::{CHARACTER, Canvas};
 use crate::diagram::conflict::ConflictForm;
 use crate::diagram::sizing::Sizing;
-use crate::diagram::{AlertAge, Block, CardDetail, Conflict, Diagram, Label, Priority};
+use crate::diagram::{AlertAge, Block, CardDetail, Conflict, Diagram, Label, Priority, Role};
 use crate::graphics::scale::{breakpoint, font_size};
 use crate::graphics::{Font, Variant};
 use crate::{Rect, Scene, Text, Tone};
@@ -67,11 +67,8 @@ impl<'a> Plan<'a> {
         if let Some(default_arrangement) = diagram.arrangement() {
             let arrangement = viewport.arrangement.unwrap_or(default_arrangement);
             let is_tight = viewport.width < breakpoint::ROOMY * viewport.scale;
-            return Self::new(
-                Sizing { is_tight, arrangement, ..Sizing::new(scene, Variant::Heading, 1.0) },
-                diagram,
-                viewport,
-            );
+            let sizing = Sizing { is_tight, arrangement, ..Sizing::new(scene, Variant::Heading, 1.0) };
+            return Self::new(sizing, diagram, viewport);
         }
         if !viewport.is_shared
             && let Some(plan) = Self::enlarged(scene, diagram, viewport)
@@ -230,7 +227,7 @@ impl<'a> Plan<'a> {
         let age = diagram.alert.as_ref().map(|alert| alert.age);
         canvas.routing.is_at_violation = matches!(age, Some(AlertAge::Current | AlertAge::Superseded));
         let scene = self.sizing.scene;
-        let processes = scene.cards.iter().map(|card| card.id).chain(scene.clients.iter().map(|client| client.id));
+        let processes = scene.node_ids().chain(scene.client_ids());
         canvas.routing.violators = processes.filter(|id| canvas.mark(*id).is_some()).collect();
         if self.conflict.height > 0.0
             && let Some(conflict) = diagram.conflict()
@@ -247,19 +244,16 @@ impl<'a> Plan<'a> {
         for arrow in &diagram.arrows {
             arrow.paint(&mut canvas);
         }
-        let role_boxes = diagram.roles.iter().filter_map(|role| {
-            let rect = canvas.find(&role.key.as_str().into())?;
-            Some((role.clone(), rect))
-        });
-        canvas.routing.roles = role_boxes.collect();
+        let with_box = |role: &Role| Some((role.clone(), canvas.find(&role.key.as_str().into())?));
+        canvas.routing.roles = diagram.roles.iter().filter_map(with_box).collect();
         let unit = self.sizing.zoom * self.viewport.scale;
         let top = if diagram.ends_with_conflict() { self.content.top() } else { self.conflict.bottom() };
         let area = self.view.with_top(top).with_bottom(self.note.top());
         let finisher = Finisher { sizing: self.sizing, scale: unit, has_badges: diagram.has_badges, translate };
-        let (picture, placed) = finisher.finish(canvas.finish(area));
-        let mut layout = Layout::of_diagram(&self.sizing, self.view, area, &placed, unit);
+        let painted = canvas.finish(area);
+        let mut layout = Layout::of_diagram(&self.sizing, self.view, area, &painted.placed, unit);
         layout.enlargement = self.viewport.enlargement;
-        Figure::of(layout, picture, Some(diagram), step)
+        finisher.finish(painted, layout, Some(diagram), step)
     }
 }
 
@@ -290,7 +284,7 @@ fn with_remaining_processes(root: &Block, sizing: &Sizing<'_>) -> Block {
     }
     let mut placed = Vec::new();
     root.list_processes(sizing, &mut placed);
-    let nodes = sizing.scene.cards.iter().map(|card| card.id).filter(|id| !placed.contains(id));
-    let clients = sizing.scene.clients.iter().map(|client| client.id).filter(|id| !placed.contains(id));
+    let nodes = sizing.scene.node_ids().filter(|id| !placed.contains(id));
+    let clients = sizing.scene.client_ids().filter(|id| !placed.contains(id));
     Block::column([root.clone(), Block::processes(nodes), Block::processes(clients)])
 }

@@ -4,7 +4,7 @@ use super::drawing::Drawing;
 use super::{collisions, texts};
 use crate::graphics::card_parts::cross;
 use crate::graphics::scale::{height, line, radius};
-use crate::graphics::{Align, Font, Ink, Item, Shape};
+use crate::graphics::{Font, Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Rect, Tone};
 
@@ -73,9 +73,7 @@ impl Schematic {
 
     /// Draws a faint border around things that belong together.
     pub fn frame(&mut self, rect: Rect) {
-        let mut item = self.new_item(rect);
-        item.shapes.push(Shape::rounded(rect, radius::CARD).stroked(Ink::Line, line::THIN));
-        self.drawing.items.push(item);
+        self.add(rect, vec![Shape::rounded(rect, radius::CARD).stroked(Ink::Line, line::THIN)]);
     }
 
     /// Draws a label in a box that just fits it.
@@ -98,11 +96,9 @@ impl Schematic {
         };
         let text_centre = Point { y: rect.centre.y - label.note_height() / 2.0, ..rect.centre };
         let note_centre = Point { y: text_centre.y + (label.font.size / 2.0 + NOTE_HEIGHT / 2.0), ..text_centre };
-        let mut item = self.new_item(rect);
-        item.shapes.push(shape);
-        item.write(label.text, text_centre, label.font, Align::Middle, ink);
-        item.write(label.note, note_centre, Font::REGULAR, Align::Middle, ink);
-        self.drawing.items.push(item);
+        let item = self.add(rect, vec![shape]);
+        item.write_centred(label.text, text_centre, label.font, ink);
+        item.write_centred(label.note, note_centre, Font::REGULAR, ink);
     }
 
     /// Draws an arrow through at least two points.
@@ -116,32 +112,26 @@ impl Schematic {
         let end = tip.toward(last_corner, distance_from_tip / last_segment_length);
         let line = Shape::rounded_polyline(&[earlier, &[last_corner, end]].concat(), radius::CARD);
         let ink = Ink::of_text(tone);
-        let mut item = self.new_item(Rect::around_points(points));
-        item.shapes = vec![line.stroked(ink, width), Shape::arrowhead(last_corner, tip, head_length).filled(ink)];
-        self.drawing.items.push(item);
+        let head = Shape::arrowhead(last_corner, tip, head_length).filled(ink);
+        self.add(Rect::around_points(points), vec![line.stroked(ink, width), head]);
     }
 
     /// Draws a line that ends in a cross, for a message that is lost.
     pub fn lost_arrow(&mut self, from: Point, to: Point, tone: Tone, width: f64) {
-        let mut item = self.new_item(Rect::around_points(&[from, to]));
         let line = Shape::rounded_polyline(&[from, to], 0.0).stroked(Ink::of_text(tone), width);
-        item.shapes = vec![line, cross(to)];
-        self.drawing.items.push(item);
+        self.add(Rect::around_points(&[from, to]), vec![line, cross(to)]);
     }
 
     /// Draws a filled circle.
     pub fn dot(&mut self, centre: Point, radius: f64, tone: Tone) {
         let bounds = Rect { centre, width: 2.0 * radius, height: 2.0 * radius };
-        let mut item = self.new_item(bounds);
-        item.shapes.push(Shape::rounded(bounds, radius).filled(Ink::of_text(tone)));
-        self.drawing.items.push(item);
+        self.add(bounds, vec![Shape::rounded(bounds, radius).filled(Ink::of_text(tone))]);
     }
 
     /// Draws a dashed line through points.
     pub fn link(&mut self, points: &[Point]) {
-        let mut item = self.new_item(Rect::around_points(points));
-        item.shapes.push(Shape::rounded_polyline(points, radius::CARD).stroked(Ink::Text, line::THICK).dashed());
-        self.drawing.items.push(item);
+        let line = Shape::rounded_polyline(points, radius::CARD).stroked(Ink::Text, line::THICK).dashed();
+        self.add(Rect::around_points(points), vec![line]);
     }
 
     /// Lists the labels that overlap or leave the schematic, and the texts that leave their boxes.
@@ -155,8 +145,10 @@ impl Schematic {
         defects
     }
 
-    /// Creates an empty item whose key is its index in the drawing.
-    fn new_item(&self, bounds: Rect) -> Item {
-        Item::new(&self.drawing.items.len().to_string(), bounds)
+    /// Adds an item whose key is its index in the drawing.
+    fn add(&mut self, bounds: Rect, shapes: Vec<Shape>) -> &mut Item {
+        let index = self.drawing.items.len();
+        self.drawing.items.push(Item { shapes, ..Item::new(&index.to_string(), bounds) });
+        &mut self.drawing.items[index]
     }
 }

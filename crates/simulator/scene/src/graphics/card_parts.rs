@@ -1,7 +1,7 @@
 //! The parts that all forms of a card share: its border, its role and the tags on its edge.
 
 use super::scale::{dashes, font_size, line, space, symbol};
-use super::{Align, Font, Ink, Item, Shape, Variant};
+use super::{Font, Ink, Item, Shape, Variant};
 use crate::layout::Point;
 use crate::{Card, Emphasis, Rect, Status, Text, Tone};
 
@@ -114,7 +114,7 @@ pub(crate) fn tag(text: String, tone: Tone, left: f64, y: f64) -> Item {
     let mut item = Item::at("tag", Rect::from_top_left(left, y - TAG_HEIGHT / 2.0, width, TAG_HEIGHT));
     let pill = Shape::rounded(item.bounds.centred(), TAG_HEIGHT / 2.0);
     item.shapes.push(pill.filled(Ink::Card).stroked(Ink::Tone(tone), line::THIN));
-    item.write(text, Point::default(), Font::REGULAR, Align::Middle, Ink::of_text(tone));
+    item.write_centred(text, Point::default(), Font::REGULAR, Ink::of_text(tone));
     item
 }
 

@@ -71,6 +71,11 @@ impl Item {
         Self { origin: bounds.centre, ..Self::new(key, bounds) }
     }
 
+    /// Creates an empty item with absolute coordinates, whose box is the least that contains `points`.
+    pub(crate) fn around(key: &str, points: &[Point]) -> Self {
+        Self::new(key, Rect::around_points(points))
+    }
+
     /// Returns a copy that is centred on another point. The item's coordinates must be relative to its centre.
     pub(crate) fn moved_to(&self, centre: Point) -> Self {
         Self { origin: centre, bounds: Rect { centre, ..self.bounds }, ..self.clone() }
@@ -85,15 +90,8 @@ impl Item {
     /// Adds a text that is vertically centred on `at`.
     pub(crate) fn write(&mut self, text: String, at: Point, font: Font, align: Align, ink: Ink) {
         if !text.is_empty() {
-            self.texts.push(TextLine {
-                text,
-                baseline: font.baseline(at),
-                font,
-                align,
-                ink,
-                has_halo: false,
-                is_upward: false,
-            });
+            let baseline = font.baseline(at);
+            self.texts.push(TextLine { text, baseline, font, align, ink, has_halo: false, is_upward: false });
         }
     }
 

@@ -51,10 +51,7 @@ impl Path {
     /// Returns a box that contains the path.
     pub(crate) fn bounds(&self) -> Rect {
         match self {
-            Self::Curve(route) => {
-                let control_points = route.piece(0.0, 1.0);
-                Rect::around_points(&control_points)
-            }
+            Self::Curve(route) => Rect::around_points(&route.piece(0.0, 1.0)),
             Self::Detour(points) => Rect::around_points(points),
         }
     }

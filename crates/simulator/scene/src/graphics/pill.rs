@@ -5,7 +5,7 @@
 use super::scale::{client, font_size, height, line, opacity, space};
 use super::{Font, Ink, Item, Shape, as_length, floor_count};
 use crate::layout::Point;
-use crate::{Arg, Client, ClientOperation, OperationState, Rect, Text, Tone, text};
+use crate::{Client, ClientOperation, OperationState, Rect, Text, Tone, text};
 
 /// A pill needs at least this height to show its name in a larger font.
 const LARGE_NAME_HEIGHT_MIN: f64 = height::TWO_LINES - space::XXS;
@@ -80,8 +80,7 @@ pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &
     let border = if client.is_absent { border.dashed() } else { border };
     let mut pill = Pill::new(rect, vec![border], &client.name, ink, has_text);
     if has_hourglass && let Some(operation) = last {
-        let label = Arg::Text(Box::new(operation.label.clone()));
-        pill.item.title = Some(translate(&text!("figure.waits", operation = label)));
+        pill.item.title = Some(translate(&text!("figure.waits", operation = &operation.label)));
         // The name moves left to make room for the hourglass.
         for line in &mut pill.item.texts {
             line.baseline.x -= space::S;
@@ -106,9 +105,8 @@ fn hourglass(centre: Point, ink: Ink) -> Shape {
     let [top_left, top_right, bottom_right, bottom_left] =
         Rect { centre, width: space::M, height: HOURGLASS_HEIGHT }.corners();
     // In this order, the sides of the polygon cross in the middle.
-    Shape::polygon(&[top_left, top_right, bottom_left, bottom_right])
-        .shaded(ink, opacity::PALE)
-        .stroked(ink, line::THIN)
+    let outline = Shape::polygon(&[top_left, top_right, bottom_left, bottom_right]);
+    outline.shaded(ink, opacity::PALE).stroked(ink, line::THIN)
 }
 
 /// Writes a symbol for the operation's state, followed by the longest description of the operation that fits.
@@ -133,9 +131,8 @@ fn write_operation(pill: &mut Pill, operation: &ClientOperation, is_wrong: bool,
     }
     let ink = if operation.state == OperationState::Pending { Ink::Tone(Tone::Client) } else { Ink::Text };
     pill.item.title = Some(full_text.clone());
-    if let Some(text) =
-        [&full_text, &full_unspaced, &brief_text].into_iter().find(|text| Font::REGULAR.fits(text, room.width))
-    {
+    let wordings = [&full_text, &full_unspaced, &brief_text];
+    if let Some(text) = wordings.into_iter().find(|text| Font::REGULAR.fits(text, room.width)) {
         pill.item.write_from_left(text.clone(), room, pill.font.shrunk_to_fit(text, room.width), ink);
         return;
     }

@@ -80,18 +80,16 @@ impl<T> Stack<T> {
 
     /// Places the parts from the top of an area.
     pub(crate) fn down(self, area: Rect) -> Vec<(T, Rect)> {
-        let is_downward = true;
-        self.placed(area, is_downward)
+        self.placed(area.height, &|start, size| Rect::from_top_left(area.left(), area.top() + start, area.width, size))
     }
 
     /// Places the parts from the left of an area.
     pub(crate) fn across(self, area: Rect) -> Vec<(T, Rect)> {
-        let is_downward = false;
-        self.placed(area, is_downward)
+        self.placed(area.width, &|start, size| Rect::from_top_left(area.left() + start, area.top(), size, area.height))
     }
 
-    fn placed(self, area: Rect, is_downward: bool) -> Vec<(T, Rect)> {
-        let boxes = place(&self.lengths, area, is_downward);
+    fn placed(self, available: f64, part: &dyn Fn(f64, f64) -> Rect) -> Vec<(T, Rect)> {
+        let boxes = place(&self.lengths, available, part);
         self.contents.into_iter().zip(boxes).filter_map(|(content, rect)| Some((content?, rect))).collect()
     }
 }
@@ -118,18 +116,14 @@ fn growth_per_weight(lengths: &[Length], spare: f64) -> f64 {
     per_weight
 }
 
-fn place(lengths: &[Length], area: Rect, is_downward: bool) -> Vec<Rect> {
-    let available = if is_downward { area.height } else { area.width };
+/// Shares the `available` length. `part` returns the box of a part, given its start and its size.
+fn place(lengths: &[Length], available: f64, part: &dyn Fn(f64, f64) -> Rect) -> Vec<Rect> {
     let per_weight = growth_per_weight(lengths, available - least(lengths));
     let total: f64 = lengths.iter().map(|length| length.grown(per_weight)).sum();
     let mut start = (available - total).max(0.0) / 2.0;
     let next = |length: &Length| {
         let size = length.grown(per_weight);
-        let rect = if is_downward {
-            Rect::from_top_left(area.left(), area.top() + start, area.width, size)
-        } else {
-            Rect::from_top_left(area.left() + start, area.top(), size, area.height)
-        };
+        let rect = part(start, size);
         start += size;
         rect
     };

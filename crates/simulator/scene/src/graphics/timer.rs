@@ -48,13 +48,10 @@ impl TimerMark {
             // The directions of the arc's start, middle and end. The end stops just short, because SVG does not draw an
             // arc that ends where it starts.
             let directions = [0.0, 0.5, 0.999].map(|fraction| on_circle(fraction * remaining));
-            let radius_scale = 1.0;
-            let points = directions.map(|direction| rect.on_ring(direction, radius_scale));
-            Shape::arc(points, rect.width / 2.0)
+            Shape::arc(directions.map(|direction| rect.on_ring(direction, 1.0)), rect.width / 2.0)
         } else {
-            Shape::polyline(
-                &[0.0, remaining].map(|fraction| Point { x: rect.left() + fraction * rect.width, ..rect.centre }),
-            )
+            let at = |fraction: f64| Point { x: rect.left() + fraction * rect.width, ..rect.centre };
+            Shape::polyline(&[at(0.0), at(remaining)])
         };
         line.stroked(Ink::Tone(self.tone), self.thickness())
     }

@@ -1,7 +1,6 @@
 //! The size variants of cards and clients, which show more or less detail depending on the available space.
 
-use super::scale::{client, font_size, height, space, symbol};
-use crate::layout::Point;
+use super::scale::{client, font_size, height, space};
 
 /// The level of detail of a card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,16 +46,6 @@ impl Variant {
             Self::Full | Self::Medium => LARGE_CLIENT,
             Self::Compact | Self::Mini | Self::Heading | Self::Name => CLIENT,
             Self::Tiny => CLIENT_SIZE_MIN,
-        }
-    }
-
-    /// Returns the centre of the timer arc relative to the card's top left corner, and its radius, which is 0 if there
-    /// is no arc.
-    pub fn arc(self) -> (Point, f64) {
-        let Metrics { inset, name_line, line_pitch, .. } = self.metrics();
-        match line_pitch {
-            Some(_) => (Point { x: inset + symbol::CROSS, y: name_line }, symbol::CROSS),
-            None => (Point::default(), 0.0),
         }
     }
 

@@ -82,7 +82,7 @@ impl Vocabulary {
             self.add(&card.name, Tone::Neutral, target.clone());
             if matches!(card.status, Status::Up | Status::Paused) {
                 let tone = (card.emphasis != Emphasis::Plain).then_some(card.tone);
-                self.insert(&translate(&card.role), tone, ORDINARY_RANK, target.clone());
+                self.add_ranked(&translate(&card.role), tone, ORDINARY_RANK, target.clone());
                 // The badge is the node's epoch, such as "term 2". A badge without a translation key may be a bare
                 // number. Such a badge is left out, because it would match unrelated numbers in the text.
                 if !card.badge.is_plain() {
@@ -100,12 +100,7 @@ impl Vocabulary {
 
     /// Adds a name. If targets of different colours share the name, the name gets the neutral colour.
     pub(crate) fn add(&mut self, name: &str, tone: Tone, target: Target) {
-        self.add_ranked(name, tone, ORDINARY_RANK, target);
-    }
-
-    /// Adds a name. If several targets share it, the one with the highest rank determines its colour.
-    pub(crate) fn add_ranked(&mut self, name: &str, tone: Tone, rank: u32, target: Target) {
-        self.insert(name, Some(tone), rank, target);
+        self.add_ranked(name, Some(tone), ORDINARY_RANK, target);
     }
 
     /// Adds names that are separated by `|`.
@@ -115,7 +110,8 @@ impl Vocabulary {
         }
     }
 
-    fn insert(&mut self, name: &str, tone: Option<Tone>, rank: u32, target: Target) {
+    /// Adds a name. If several targets share it, the one with the highest rank determines its colour.
+    pub(crate) fn add_ranked(&mut self, name: &str, tone: Option<Tone>, rank: u32, target: Target) {
         match self.phrases.iter_mut().find(|phrase| phrase.text.eq_ignore_ascii_case(name)) {
             Some(phrase) => {
                 if rank > phrase.rank {

@@ -1,8 +1,7 @@
 //! The size of the largest run that each format is written for.
 
-use crate::Session;
-use crate::{ErrorMessage, SessionError};
-use consistory_scene::Arg;
+use crate::{ErrorMessage, Session, SessionError};
+use consistory_scene::IntoArg;
 
 const TRACE_EVENTS_MAX: usize = 2_000_000;
 /// For the formats that describe every event in words first, which takes some hundred bytes each.
@@ -43,16 +42,12 @@ impl Format {
             Self::Trace => (ErrorMessage::TooManyEvents.text(), events, TRACE_EVENTS_MAX),
             Self::Mermaid => (ErrorMessage::TooManyEvents.text(), events, MERMAID_EVENTS_MAX),
             Self::Shiviz if processes > CLOCK_ENTRIES_MAX / DESCRIBED_EVENTS_MAX => {
-                let problem = ErrorMessage::TooManyClocks.text().with("processes", number(processes));
+                let problem = ErrorMessage::TooManyClocks.text().with("processes", processes.into_arg());
                 (problem, events, CLOCK_ENTRIES_MAX / processes)
             }
             Self::Shiviz | Self::SpaceTime => (ErrorMessage::TooManyEvents.text(), events, DESCRIBED_EVENTS_MAX),
             Self::Slides => (ErrorMessage::TooManySlides.text(), session.all_steps().len(), SLIDES_MAX),
         };
-        if count <= max { Ok(()) } else { Err(SessionError::new(problem.with("most", number(max)))) }
+        if count <= max { Ok(()) } else { Err(SessionError::new(problem.with("most", max.into_arg()))) }
     }
-}
-
-fn number(count: usize) -> Arg {
-    Arg::Number(i64::try_from(count).unwrap_or(i64::MAX))
 }

@@ -19,9 +19,7 @@ pub fn shiviz(events: &[Event], wording: &Wording<'_>) -> String {
     let mut of_step: BTreeMap<StepId, BTreeMap<ProcessId, u32>> = BTreeMap::new();
     let mut log = String::from("\n\n");
     for event in events {
-        let Some(process) = event.process.filter(|_| !matches!(event.kind, EventKind::Lost(_))) else {
-            continue;
-        };
+        let Some(process) = event.process.filter(|_| !matches!(event.kind, EventKind::Lost(_))) else { continue };
         let clock = clocks.entry(process).or_default();
         let sent = matches!(event.kind, EventKind::Received(_)).then_some(event.cause).flatten();
         for (host, count) in sent.and_then(|cause| of_step.get(&cause)).into_iter().flatten() {

@@ -22,18 +22,12 @@ impl Chart {
         let no_process_name = |_| String::new();
         let chosen_chart = sweep.get("chart");
         let report = experiment.report(chosen_chart, &|text| sentence_with(language, &[WORDS], text, &no_process_name));
-        Ok(Self {
-            figure: report.figure.with_context(|| format!("{sweep} has no chart"))?,
-            sentences: report.sentences,
-        })
+        let figure = report.figure.with_context(|| format!("{sweep} has no chart"))?;
+        Ok(Self { figure, sentences: report.sentences })
     }
 
     /// Draws the chart for use inside HTML, as wide as the essay's column of text.
-    #[expect(
-        clippy::cast_possible_truncation,
-        clippy::cast_sign_loss,
-        reason = "a column is a few hundred pixels wide"
-    )]
+    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a column has few pixels")]
     pub(super) fn svg(&self, column: Column) -> Markup {
         let picture = self.figure.draw(column.viewport().width as u16);
         let css_variable = |colour: &str| format!("var(--{colour})");

@@ -63,19 +63,10 @@ pub(crate) fn files(
     // This is `None` if the build makes no preview images.
     let image = painter.preview(|viewport, colours| still.svg(viewport, colours))?;
     let preview = format!("{}.png", entry.id);
-    let description = description(&lesson)?;
-    let page = Page {
-        name: entry.id,
-        title: &lesson.title,
-        description: &description,
-        preview: Some((&preview, still.title())),
-        body,
-    };
-    let mut files = vec![html_file(frame, assets, &page)];
-    if let Some(png) = image {
-        files.push((frame.path(&preview), png));
-    }
-    Ok(files)
+    let description = &description(&lesson)?;
+    let page =
+        Page { name: entry.id, title: &lesson.title, description, preview: Some((&preview, still.title())), body };
+    Ok([html_file(frame, assets, &page)].into_iter().chain(image.map(|png| (frame.path(&preview), png))).collect())
 }
 
 /// Returns the list of all essays.
@@ -83,9 +74,8 @@ pub(crate) fn index(frame: &Frame<'_>, assets: &Assets) -> Result<File> {
     let edition = frame.edition;
     let item = |entry: &CourseEntry| -> Result<Markup> {
         let lesson = lesson(frame, entry)?;
-        Ok(
-            html! { li { a href={ (entry.id) ".html" } { (lesson.title) } p.course-summary { (description(&lesson)?) } } },
-        )
+        let summary = description(&lesson)?;
+        Ok(html! { li { a href={ (entry.id) ".html" } { (lesson.title) } p.course-summary { (summary) } } })
     };
     let body = html! {
         article {

@@ -21,20 +21,19 @@ pub(super) struct Floating {
 
 impl Canvas<'_> {
     /// Queues a label, which [`Self::finish`] places at one of `centres`. If none of them is free, the label is left
-    /// out. That is recorded as an omission if `is_required` is set.
-    pub(crate) fn float(&mut self, key: &str, chip: Chip, centres: Vec<Point>, is_required: bool) {
-        self.floating.push(Floating { key: key.to_owned(), chip, centres, is_required, leader_end: None });
+    /// out.
+    pub(crate) fn float(&mut self, key: &str, chip: Chip, centres: Vec<Point>) {
+        self.floating.push(Floating { key: key.to_owned(), chip, centres, is_required: false, leader_end: None });
+    }
+
+    /// Queues a label that is recorded as an omission if it is left out.
+    pub(crate) fn float_required(&mut self, key: &str, chip: Chip, centres: Vec<Point>) {
+        self.floating.push(Floating { key: key.to_owned(), chip, centres, is_required: true, leader_end: None });
     }
 
     /// Queues an optional label with a line to the point that it labels.
-    pub(crate) fn float_with_leader(&mut self, key: &str, chip: Chip, centres: Vec<Point>, leader_end: Point) {
-        self.floating.push(Floating {
-            key: key.to_owned(),
-            chip,
-            centres,
-            is_required: false,
-            leader_end: Some(leader_end),
-        });
+    pub(crate) fn float_with_leader(&mut self, key: &str, chip: Chip, centres: Vec<Point>, end: Point) {
+        self.floating.push(Floating { key: key.to_owned(), chip, centres, is_required: false, leader_end: Some(end) });
     }
 
     /// Places and draws all queued labels.

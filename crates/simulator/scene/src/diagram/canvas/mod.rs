@@ -9,7 +9,7 @@
 
 mod floating;
 
-use super::gestures::LaneControl;
+use super::process_lines::LaneControl;
 use super::routing::{Port, Reserved, Routing};
 use super::sizing::Sizing;
 use super::{Alert, Anchor, Chip, Diagram, evidence, open_clients};
@@ -276,17 +276,17 @@ impl<'a> Canvas<'a> {
         self.anchors.get(anchor).map(|(rect, _)| *rect)
     }
 
+    pub(crate) fn name(&self, id: ProcessId) -> String {
+        self.sizing.scene.name(id).cloned().unwrap_or_default()
+    }
+
     /// Returns the name of a process, or the first text of an item.
     pub(crate) fn name_of(&self, anchor: &Anchor) -> String {
-        let scene = self.sizing.scene;
-        let name = match anchor {
-            Anchor::Process(id) => scene.name(*id),
-            Anchor::Key(key) => {
-                let item = self.items.iter().find(|(_, item)| item.key == *key);
-                item.and_then(|(_, item)| item.texts.first()).map(|line| &line.text)
-            }
+        let item = match anchor {
+            Anchor::Process(id) => return self.name(*id),
+            Anchor::Key(key) => self.items.iter().find(|(_, item)| item.key == *key),
         };
-        name.cloned().unwrap_or_default()
+        item.and_then(|(_, item)| item.texts.first()).map(|line| line.text.clone()).unwrap_or_default()
     }
 
     /// Returns the box of a process without its frame.
@@ -296,18 +296,7 @@ impl<'a> Canvas<'a> {
 
     /// Places a node's card or a client.
     pub(crate) fn place(&mut self, id: ProcessId, card: Rect) {
-        self.slots.push(Slot {
-            id,
-            card,
-            port: card.into(),
-            frame: card,
-            tone: None,
-            content: None,
-            face: Vec::new(),
-            timer: None,
-        });
-        self.anchors.insert(id.into(), (card, 0));
-        self.boxes.push(card);
+        self.place_framed(id, card, card, None);
     }
 
     /// Places a node's card or a client in its usual size, and returns its box.
@@ -326,12 +315,12 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// Makes the border of the most recently placed process go around `frame`. `tone` overrides the border's colour.
-    pub(crate) fn set_frame(&mut self, frame: Rect, tone: Option<Tone>) {
-        if let Some(slot) = self.slots.last_mut() {
-            slot.frame = frame;
-            slot.tone = tone;
-        }
+    /// Places a node's `card` in a `frame`, which has the node's border and at which its messages and arrows end.
+    pub(crate) fn place_framed(&mut self, id: ProcessId, card: Rect, frame: Rect, tone: Option<Tone>) {
+        let port = frame.into();
+        self.slots.push(Slot { id, card, port, frame, tone, content: None, face: Vec::new(), timer: None });
+        self.anchors.insert(id.into(), (frame, 0));
+        self.boxes.push(card);
     }
 
     /// Makes the messages of the most recently placed process start and end at one side of its box. `side` is a
@@ -367,8 +356,15 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    pub(crate) fn describe_process(&mut self, id: ProcessId) {
-        self.describe(self.name_of(&id.into()));
+    /// Gives an item a tooltip, which is also a line of the text alternative.
+    pub(crate) fn set_title(&mut self, item: &mut Item, title: String) {
+        item.title = Some(title.clone());
+        self.describe(title);
+    }
+
+    /// Returns the text alternatives of chips as one list.
+    pub(crate) fn list<'c>(&self, chips: impl IntoIterator<Item = &'c Chip>) -> String {
+        chips.into_iter().map(|chip| chip.describe(self)).collect::<Vec<_>>().join(", ")
     }
 
     /// Returns whether a box is inside the view, and covers no text and no card.

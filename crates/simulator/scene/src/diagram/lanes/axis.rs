@@ -29,15 +29,10 @@ impl Lanes {
         }
     }
 
-    /// Sets the present time of a timeline. The labels of events and messages then stay to the left of `now`, so that
-    /// they do not look like future events.
-    pub(crate) fn set_present(&mut self, now: u64) {
-        self.present = Some(now);
-    }
-
-    /// Sets the present time, and marks it with a vertical line that is labelled `name`.
+    /// Sets the present time, and marks it with a vertical line that is labelled `name`. The labels of events and
+    /// messages then stay to the left of `now`, so that they do not look like future events.
     pub fn follow(&mut self, now: u64, name: Text) {
-        self.set_present(now);
+        self.present = Some(now);
         self.present_name = Some(name);
     }
 
@@ -53,7 +48,7 @@ impl Lanes {
             if canvas.is_free(room) {
                 let mut item = Item::new(&format!("{}/tick/{position}", self.key), room);
                 item.shapes.push(Shape::line(&[point(x, -space::S), point(x, 0.0)], Ink::LineStrong, line::THIN));
-                item.write(text, room.centre, Font::REGULAR, Align::Middle, Ink::Faint);
+                item.write_centred(text, room.centre, Font::REGULAR, Ink::Faint);
                 canvas.add(Layer::Frames, item);
             }
         }
@@ -86,7 +81,7 @@ impl Lanes {
         }
         let top = Point { x: geometry.x(now), y: geometry.plot.top() - geometry.thickness / 2.0 - space::XS };
         let ends = [top, Point { y: geometry.plot.bottom(), ..top }];
-        let mut item = Item::new(&format!("{}/present", self.key), Rect::around_points(&ends));
+        let mut item = Item::around(&format!("{}/present", self.key), &ends);
         item.shapes.push(Shape::line(&ends, Ink::LineStrong, line::THIN));
         // An axis of rounds is filled with the names of periods, so the name of the present goes above the lanes.
         let y = if self.has_rounds { top.y - AXIS_HEIGHT / 2.0 } else { geometry.plot.bottom() + AXIS_HEIGHT / 2.0 };
@@ -94,7 +89,7 @@ impl Lanes {
         if has_room_for_name {
             let name = canvas.translate(name);
             let x = top.x.min(rect.right() - Font::BOLD.width(&name) / 2.0);
-            item.write(name, Point { x, y }, Font::BOLD, Align::Middle, Ink::Text);
+            item.write_centred(name, Point { x, y }, Font::BOLD, Ink::Text);
         }
         canvas.add(Layer::Lines, item);
     }

@@ -23,7 +23,7 @@ impl Lanes {
             let last = overhang(line[line.len() - 1], geometry.thickness / 2.0 + space::S);
             line.insert(0, first);
             line.push(last);
-            let mut item = Item::new(&key, Rect::around_points(&line));
+            let mut item = Item::around(&key, &line);
             item.shapes.push(stroke.apply(Shape::polyline(&line)));
             canvas.routing.obstacles.add(&line);
             // A line at one instant, such as the present, is drawn behind the intervals and their texts.
@@ -40,8 +40,7 @@ impl Lanes {
                 let centres = [first, last].into_iter().chain(midpoints).flat_map(around);
                 // Places above the lanes are tried last, because the page's buttons may cover them.
                 let (above, within): (Vec<Point>, Vec<Point>) = centres.partition(|centre| centre.y < rect.top());
-                let is_required = true;
-                canvas.float(&format!("{key}/label"), label.clone(), [within, above].concat(), is_required);
+                canvas.float_required(&format!("{key}/label"), label.clone(), [within, above].concat());
             }
         }
     }

@@ -104,9 +104,7 @@ impl Row {
         let width = if is_stacked { rect.width } else { NAME_WIDTH };
         let name = Rect::from_top_left(rect.left(), rect.top(), width, NAME_HEIGHT);
         // The node's texts go into the name's box, but its messages and its border use the whole card.
-        canvas.place(id, name);
-        canvas.set_outline(id, rect);
-        canvas.set_frame(rect, None);
+        canvas.place_framed(id, name, rect, None);
         if let Some(tone) = self.border
             && let Some(card) = canvas.sizing.scene.card(id)
         {

@@ -79,8 +79,7 @@ impl Lanes {
             mark.paint(canvas, geometry, &key);
             if let Some(label) = &mark.label {
                 let centres = self.label_centres(geometry, mark, label.natural_width(canvas));
-                let is_required = false;
-                canvas.float(&format!("{key}/label"), label.clone(), centres, is_required);
+                canvas.float(&format!("{key}/label"), label.clone(), centres);
             }
         }
     }
@@ -185,11 +184,9 @@ impl Mark {
             Kind::Deadline { last_lane, tone } => {
                 // The line starts above the first lane, and ends below the bars under the last lane. Those bars reach
                 // about 1.5 times `thickness` below the lane.
-                let ends = [
-                    at.y - geometry.thickness / 2.0 - space::XS,
-                    geometry.y(*last_lane) + 1.5 * geometry.thickness + GAP,
-                ];
-                let line = ends.map(|y| Point { y: y.min(geometry.plot.bottom()), ..at });
+                let top = at.y - geometry.thickness / 2.0 - space::XS;
+                let bottom = geometry.y(*last_lane) + 1.5 * geometry.thickness + GAP;
+                let line = [top, bottom].map(|y| Point { y: y.min(geometry.plot.bottom()), ..at });
                 item.bounds = Rect::around_points(&line);
                 canvas.routing.obstacles.add(&line);
                 item.shapes.push(Stroke::thick(*tone).dashed().apply(Shape::polyline(&line)));
@@ -206,10 +203,6 @@ impl Mark {
 fn disk(centre: Point) -> [Shape; 3] {
     let body = Rect::square(centre, symbol::CROSS);
     let cap_at = |y| Shape::ellipse(Rect { centre: Point { y, ..centre }, height: symbol::CROSS, ..body });
-    [
-        cap_at(body.bottom()).filled(Ink::Soft),
-        Shape::rounded(body, 0.0).filled(Ink::Soft),
-        cap_at(body.top()).filled(Ink::Card),
-    ]
-    .map(|part| part.stroked(Ink::Soft, line::THIN))
+    let [bottom, top] = [cap_at(body.bottom()).filled(Ink::Soft), cap_at(body.top()).filled(Ink::Card)];
+    [bottom, Shape::rounded(body, 0.0).filled(Ink::Soft), top].map(|part| part.stroked(Ink::Soft, line::THIN))
 }

@@ -6,12 +6,13 @@ use super::{LanePoint, Lanes};
 use crate::chart::fraction;
 use crate::diagram::Chip;
 use crate::diagram::canvas::{Canvas, Layer};
-use crate::diagram::overlay::{LABEL_FRACTIONS, Stroke, label_positions, straight};
+use crate::diagram::overlay::{LABEL_FRACTIONS, Stroke, label_positions};
 use crate::diagram::process_lines::MessageLine;
 use crate::diagram::routing::{Carried, Carrier, ROUTE_LENGTH_MIN};
 use crate::graphics::scale::{height, opacity, space, symbol};
-use crate::graphics::{Ink, Item, Shape, as_length};
+use crate::graphics::{Ink, Shape, as_length};
 use crate::layout::Point;
+use crate::route::straight;
 use crate::{Loss, Rect, Tone};
 use consistory_kernel::MessageId;
 
@@ -29,7 +30,7 @@ pub(super) struct Trail {
 /// A message that did not arrive.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Lost {
-    id: Option<MessageId>,
+    id: MessageId,
     ends: [LanePoint; 2],
     loss: Loss,
 }
@@ -56,7 +57,7 @@ impl Lanes {
     /// Adds a lost message. Its arrow ends in a cross where the message was lost, such as at a partition. `toward`
     /// holds the receiver's lane and the time of the loss.
     pub fn lost_by(&mut self, loss: Loss, id: MessageId, from: LanePoint, toward: LanePoint) {
-        self.lost.push(Lost { id: Some(id), ends: [from, toward], loss });
+        self.lost.push(Lost { id, ends: [from, toward], loss });
     }
 
     /// Labels the trail of a message, if earlier labels leave room.
@@ -124,7 +125,7 @@ impl Lanes {
                 continue;
             }
             let key = format!("{}/lost/{from:?}/{to_lane}", self.key);
-            let drawn = self.lines.paint_lost(canvas, &geometry.grid, &key, line_between(*id, *ends), *loss);
+            let drawn = self.lines.paint_lost(canvas, &geometry.grid, &key, line_between(Some(*id), *ends), *loss);
             canvas.routing.obstacles.add(&drawn);
             lost_arrows.push((ends, drawn));
         }
@@ -157,13 +158,7 @@ impl Lanes {
             }
             // The label is shifted left if it would extend past the present time.
             let centres = centres.into_iter().map(|centre| self.in_the_past(geometry, centre, width));
-            let is_required = false;
-            canvas.float(
-                &format!("{}/trail/{from:?}/{to_lane}", self.key),
-                label.clone(),
-                centres.collect(),
-                is_required,
-            );
+            canvas.float(&format!("{}/trail/{from:?}/{to_lane}", self.key), label.clone(), centres.collect());
         }
     }
 
@@ -187,9 +182,7 @@ impl Lanes {
         let start = self.lines.paint_arrow_background(canvas, &geometry.grid, &key, message_line);
         let curve = straight(start, end);
         canvas.routing.obstacles.add(&[start, end]);
-        let mut item = Item::new(&key, Rect::around_points(&curve));
-        let has_head = true;
-        stroke.draw(&mut item, curve, has_head);
+        let mut item = stroke.arrow(&key, curve);
         if geometry.shows(sent) {
             // The dot distinguishes the sender's lane from the lanes that the arrow only passes.
             item.shapes.push(Shape::circle(start, symbol::SMALL_DOT).filled(Ink::Tone(stroke.tone)));
@@ -212,12 +205,9 @@ impl Lanes {
             let y_offset = geometry.label_offset();
             let fallback_places =
                 [middle.moved(0.0, y_offset), middle.moved(0.0, -y_offset), start.moved(width / 2.0 + space::XL, 0.0)];
-            let centres = label_positions(canvas, curve, label)
-                .into_iter()
-                .chain(fallback_places)
-                .map(|at| self.in_the_past(geometry, at, width));
-            let is_required = true;
-            canvas.float(&format!("{key}/label"), label.clone(), centres.collect(), is_required);
+            let places = label_positions(canvas, curve, label).into_iter().chain(fallback_places);
+            let centres = places.map(|at| self.in_the_past(geometry, at, width)).collect();
+            canvas.float_required(&format!("{key}/label"), label.clone(), centres);
         }
     }
 }

@@ -60,12 +60,10 @@ impl Lanes {
             let key = format!("{}/span/{}/{}", self.key, span.lane, span.during.start);
             // Later intervals, such as outages, may hide parts of this one. The text goes into the longest visible part.
             let hiding = self.spans[index + 1..].iter().filter(|later| later.overlaps(span));
-            let whole = rect;
             let mut parts = hiding.fold(vec![rect], |parts, later| without(&parts, later.rect(geometry)));
             sort::by(&mut parts, |one, other| one.width.total_cmp(&other.width));
-            if span.during.end > geometry.range.end
-                && parts.iter().any(|part| part.right() >= whole.right() - TOLERANCE)
-            {
+            let is_end_visible = parts.iter().any(|part| part.right() >= rect.right() - TOLERANCE);
+            if span.during.end > geometry.range.end && is_end_visible {
                 span.paint_continuation(canvas, &key, rect);
             }
             let Some(longest) = parts.pop() else {
@@ -117,11 +115,8 @@ impl Span {
         let extent =
             Rect::around_points(&[self.during.start, self.during.end].map(|time| geometry.at((self.lane, time))));
         let y = if self.is_bar() { geometry.thickness + space::XXS } else { 0.0 };
-        Rect {
-            width: extent.width.max(WIDTH_MIN),
-            height: geometry.thickness,
-            ..extent.translated(Point { x: 0.0, y })
-        }
+        let centre = extent.centre.moved(0.0, y);
+        Rect { centre, width: extent.width.max(WIDTH_MIN), height: geometry.thickness }
     }
 
     /// Draws the chip, and returns whether its text had room. The chip is not animated, since its edges stand for
@@ -151,7 +146,7 @@ impl Span {
         let base = Point { x: rect.right() + line::THIN, ..rect.centre };
         let points = [base.moved(0.0, -space::M), base.moved(space::S, 0.0), base.moved(0.0, space::M)];
         let head = Shape::line(&points, Ink::Tone(self.chip.tone), line::THICK);
-        canvas.add(Layer::Lines, Item::new(&format!("{key}/continued"), Rect::around_points(&points)).with(head));
+        canvas.add(Layer::Lines, Item::around(&format!("{key}/continued"), &points).with(head));
     }
 
     /// Writes the text beside the interval.
@@ -180,12 +175,6 @@ impl Span {
         offsets.rotate_left(if is_over { 2 } else { 0 });
         let centres = offsets.map(|(x, y)| rect.translated(Point { x, y }).centre);
         let within_plot = centres.into_iter().filter(|centre| centre.x > geometry.plot.left());
-        let is_required = false;
-        canvas.float(
-            &format!("{}/label", chip.key.as_deref().unwrap_or(key)),
-            label,
-            within_plot.collect(),
-            is_required,
-        );
+        canvas.float(&format!("{}/label", chip.key.as_deref().unwrap_or(key)), label, within_plot.collect());
     }
 }

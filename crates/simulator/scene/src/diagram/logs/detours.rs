@@ -47,10 +47,8 @@ impl Detours {
         // A pill has round ends. The route must end on the straight part of the pill's bottom edge.
         let half_straight_width = (pill.width - pill.height).max(0.0) / 2.0;
         let start = Point { x, y: self.first_row.top() };
-        let end = Point {
-            x: x.clamp(pill.centre.x - half_straight_width, pill.centre.x + half_straight_width),
-            y: pill.bottom() + 1.0,
-        };
+        let end_x = x.clamp(pill.centre.x - half_straight_width, pill.centre.x + half_straight_width);
+        let end = Point { x: end_x, y: pill.bottom() + 1.0 };
         let y = f64::midpoint(start.y, end.y);
         let points = [start, Point { y, ..start }, Point { y, ..end }, end, end];
         (start.y - end.y >= ROUTE_LENGTH_MIN).then_some(Detour { points, slowest_at: 0.5 })

@@ -4,7 +4,7 @@
 //! mean the same, such as "term 2" and "2".
 
 use crate::graphics::scale::{client, dashes, font_size, height, line, opacity, radius, space};
-use crate::graphics::{Align, Fill, Font, Ink, Item, Shape, TextLine};
+use crate::graphics::{Fill, Font, Ink, Item, Shape, TextLine};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;
@@ -151,11 +151,8 @@ impl DrawnEntry {
             remark_on(&mut item, label, &[translate(&Text::key("figure.discarded"))]);
             outline_in_red(&mut item);
             let struck_text = item.texts.first().map_or(rect.centred(), TextLine::bounds).expanded(space::XXS);
-            item.shapes.push(Shape::line(
-                &[struck_text.left_middle(), struck_text.right_middle()],
-                Ink::Tone(Tone::Bad),
-                line::REGULAR,
-            ));
+            let ends = [struck_text.left_middle(), struck_text.right_middle()];
+            item.shapes.push(Shape::line(&ends, Ink::Tone(Tone::Bad), line::REGULAR));
         }
         item
     }
@@ -183,10 +180,10 @@ impl DrawnEntry {
         let name = if has_name { scratch.texts.into_iter().next() } else { None };
         // With a name, there are two lines: "lacks" above the middle of the slot, and the name below the middle.
         let line_offset = if name.is_some() { font.size / 2.0 + space::XXS } else { 0.0 };
-        item.write(word, Point { x: 0.0, y: -line_offset }, font, Align::Middle, Ink::Soft);
+        item.write_centred(word, Point { x: 0.0, y: -line_offset }, font, Ink::Soft);
         if let Some(name) = name {
             let font = font.shrunk_to_fit(&name.text, rect.width - space::S);
-            item.write(name.text, Point { x: 0.0, y: line_offset }, font, Align::Middle, Ink::Soft);
+            item.write_centred(name.text, Point { x: 0.0, y: line_offset }, font, Ink::Soft);
         }
         item
     }
@@ -216,9 +213,9 @@ impl DrawnEntry {
             Some(second) if rect.height >= Self::TWO_LINES_HEIGHT => write_two_lines(item, text, font, second, ink),
             // There is no room for a second line. An epoch alone says too little, so the command follows it.
             Some(second) if label == EntryLabel::Epoch && font.width(&format!("{text}: {second}")) <= room => {
-                item.write(format!("{text}: {second}"), Point::default(), font, Align::Middle, ink);
+                item.write_centred(format!("{text}: {second}"), Point::default(), font, ink);
             }
-            Some(_) | None => item.write(text, Point::default(), font, Align::Middle, ink),
+            Some(_) | None => item.write_centred(text, Point::default(), font, ink),
         }
     }
 }
@@ -323,10 +320,7 @@ fn write_two_lines(item: &mut Item, first: String, font: Font, second: String, i
 
 /// Draws a slot without an entry.
 pub(super) fn empty_slot(key: &str, rect: Rect) -> Item {
-    let mut item = Item::at(key, rect);
-    item.fill = Some(Fill::Empty);
-    item.shapes.push(outline(rect).shaded(Ink::Line, opacity::PALE));
-    item
+    Item { fill: Some(Fill::Empty), ..Item::at(key, rect) }.with(outline(rect).shaded(Ink::Line, opacity::PALE))
 }
 
 /// Draws an empty slot that is involved in the violation of a property. `word` is written in the slot if it fits.

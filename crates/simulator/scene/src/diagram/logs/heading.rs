@@ -37,7 +37,7 @@ impl<'c, 'a> Heading<'c, 'a> {
     pub(super) fn new(canvas: &'c mut Canvas<'a>, card: &'c Card, rect: Rect) -> Self {
         let radius = if rect.height >= TALL_HEADING { radius::AREA } else { radius::CARD };
         canvas.place(card.id, rect);
-        canvas.describe_process(card.id);
+        canvas.describe(canvas.name(card.id));
         let mut item = Item::at("card", rect);
         item.shapes = background(card, rect.centred(), radius);
         item.shapes.push(border(card, rect.centred(), radius, canvas.mark(card.id)));
@@ -186,12 +186,8 @@ impl<'c, 'a> Heading<'c, 'a> {
             self.item.write_centred(text, dial.centre, font, Ink::of_text(self.card.tone));
             let word = self.canvas.translate(&Text::key(logs.epoch_word));
             if is_large {
-                self.item.write_centred(
-                    word,
-                    Point { y: dial.bottom() + space::L, ..dial.centre },
-                    Font::REGULAR,
-                    Ink::Faint,
-                );
+                let below_dial = Point { y: dial.bottom() + space::L, ..dial.centre };
+                self.item.write_centred(word, below_dial, Font::REGULAR, Ink::Faint);
             } else if Font::REGULAR.fits(&word, after_name.width) {
                 self.item.write(word, after_name.right_middle(), Font::REGULAR, Align::End, Ink::Faint);
             }

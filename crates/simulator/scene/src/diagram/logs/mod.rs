@@ -349,7 +349,7 @@ impl Element for Logs {
     }
 
     fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
-        placed.extend(sides::everyone(sizing.scene));
+        placed.extend(sizing.scene.node_ids().chain(sizing.scene.client_ids()));
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {

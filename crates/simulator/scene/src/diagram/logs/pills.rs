@@ -51,7 +51,7 @@ impl PillWidths {
     fn new(scene: &Scene, logs: &Logs, ids: &[ProcessId], line_width: f64, pill_height: f64) -> Self {
         let count = as_length(ids.len());
         let idle_count = as_length(ids.iter().filter(|id| logs.idle.contains(id)).count());
-        let node_count = as_length(ids.iter().filter(|id| is_node(scene, **id)).count());
+        let node_count = as_length(ids.iter().filter(|id| scene.card(**id).is_some()).count());
         let active_client_count = count - idle_count - node_count;
 
         // The idle clients have a fixed width. The other pills start with equal shares of the remaining width.
@@ -61,11 +61,8 @@ impl PillWidths {
         let share_with_gap = remaining_width / (count - idle_count).max(1.0);
         let equal_share = share_with_gap - GAP;
 
-        let node_width_max = if line_width >= breakpoint::WIDE {
-            (NODE_ASPECT * pill_height).max(NODE_WIDTH_MIN)
-        } else {
-            NODE_WIDTH_MIN
-        };
+        let wide_width_max = (NODE_ASPECT * pill_height).max(NODE_WIDTH_MIN);
+        let node_width_max = if line_width >= breakpoint::WIDE { wide_width_max } else { NODE_WIDTH_MIN };
         let node = node_width_max.min(equal_share);
 
         // A node has less text than a client, so the active clients get the width that the nodes do not need.
@@ -74,11 +71,6 @@ impl PillWidths {
         let client_width_max = (CLIENT_ASPECT * pill_height).max(client::WIDTH + space::XL);
         Self { node, active_client: client_share.min(client_width_max), idle_client }
     }
-}
-
-/// Returns whether a process is a node rather than a client. Only nodes have a card in the scene.
-fn is_node(scene: &Scene, id: ProcessId) -> bool {
-    scene.card(id).is_some()
 }
 
 /// Places the pills of `ids` in a band, with the nodes at the left and the clients at the right. If `clients_centre_x`
@@ -103,7 +95,7 @@ pub(super) fn paint(
     for (line, ids) in ids.chunks(pills_per_line).enumerate() {
         let widths = PillWidths::new(scene, logs, ids, band.width, pill_height);
         let width = |id: &ProcessId| {
-            if is_node(scene, *id) {
+            if scene.card(*id).is_some() {
                 widths.node
             } else if logs.idle.contains(id) {
                 widths.idle_client
@@ -113,7 +105,7 @@ pub(super) fn paint(
         };
         free_width = band.width - ids.iter().map(|id| width(id) + GAP).sum::<f64>() + GAP;
         if let Some(centre_x) = clients_centre_x {
-            let clients = ids.iter().filter(|id| !is_node(scene, **id));
+            let clients = ids.iter().filter(|id| scene.card(**id).is_none());
             let clients_width = clients.map(|id| width(id) + GAP).sum::<f64>() - GAP;
             let status_width = if logs.status.is_some() && band.width >= breakpoint::WIDE { STATUS_WIDTH } else { 0.0 };
             // The clients move left from the band's end toward `centre_x`, but leave room for the status.

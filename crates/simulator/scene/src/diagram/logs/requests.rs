@@ -32,14 +32,10 @@ pub(super) fn paint(canvas: &mut Canvas<'_>, logs: &Logs, slots: &Slots, detours
         if let Some(detour) = detour
             && logs.committed(entry.index).is_none()
         {
-            let scale = 1.0;
-            let path = detour.path(scale);
-            let mut item = Item::new(&format!("request/{}", client.id.0), path.bounds());
-            let whole_path = path.shape(0.0, 1.0);
-            let line = whole_path.stroked(Ink::Tone(Tone::Client), line::THICK);
-            item.shapes.push(line.patterned(dashes::DOTTED).faded(opacity::STRONG));
-            item.owner = Some(client.id);
-            canvas.add(Layer::Lines, item);
+            let path = detour.path(1.0);
+            let line = path.shape(0.0, 1.0).stroked(Ink::Tone(Tone::Client), line::THICK).patterned(dashes::DOTTED);
+            let item = Item::new(&format!("request/{}", client.id.0), path.bounds()).with(line.faded(opacity::STRONG));
+            canvas.add(Layer::Lines, Item { owner: Some(client.id), ..item });
         }
     }
     in_first_row

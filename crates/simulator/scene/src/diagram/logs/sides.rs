@@ -4,7 +4,7 @@ use super::{Log, Logs};
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::sizing::Verdicts;
 use crate::graphics::{Font, Ink, Item};
-use crate::{Arg, Rect, Scene, Status, Tone, sort, text};
+use crate::{Rect, Scene, Status, Tone, sort, text};
 use consistory_kernel::ProcessId;
 
 /// If a partition has more sides than this, the processes are not grouped by side.
@@ -24,15 +24,11 @@ pub(super) struct Side<'a> {
     pub(super) others: Vec<ProcessId>,
 }
 
-/// Returns the nodes, and then the clients.
-pub(super) fn everyone(scene: &Scene) -> impl Iterator<Item = ProcessId> + Clone {
-    scene.cards.iter().map(|card| card.id).chain(scene.clients.iter().map(|client| client.id))
-}
-
 impl<'a> Sides<'a> {
     /// Returns the processes as they are without a partition.
     pub(super) fn whole(logs: &'a Logs, scene: &Scene) -> Self {
-        let neutral = everyone(scene).filter(|id| logs.logs.iter().all(|log| log.id != *id)).collect();
+        let everyone = scene.node_ids().chain(scene.client_ids());
+        let neutral = everyone.filter(|id| logs.logs.iter().all(|log| log.id != *id)).collect();
         Self { neutral, all: vec![Side { logs: logs.logs.iter().collect(), others: Vec::new() }] }
     }
 
@@ -77,7 +73,6 @@ impl Side<'_> {
         if total == 0 {
             return line.left();
         }
-        let number = |count: usize| Arg::Number(i64::try_from(count).unwrap_or(i64::MAX));
         let is_majority = 2 * running > total;
         let are_all_running = running == voters().count();
         // The *verdict* says whether the side has a majority. If the figure hides it, the title gives only the numbers.
@@ -90,7 +85,7 @@ impl Side<'_> {
             (true, false) => ("figure.majority-running", Tone::Good),
             (false, false) => ("figure.minority-running", Tone::Bad),
         };
-        let title = canvas.translate(&text!(key, count = number(running), total = number(total)));
+        let title = canvas.translate(&text!(key, count = running, total));
         let font = Font::sized(size);
         let shown = canvas.fitted(&title, font, line.width);
         let mut item = Item::new(&format!("side/{}", first.id.0), line);

@@ -48,12 +48,8 @@ impl Slots {
     /// such indices, the slots start at the first index and continue past `end`.
     pub(super) fn new(logs: &Logs, area: Rect, count: u32, end: u32) -> Self {
         let first = end.saturating_sub(count).max(logs.first_index);
-        Self {
-            indices: first..first + count,
-            left: area.left(),
-            pitch: area.width / f64::from(count),
-            label: logs.label,
-        }
+        let pitch = area.width / f64::from(count);
+        Self { indices: first..first + count, left: area.left(), pitch, label: logs.label }
     }
 
     /// Returns the x coordinate of the edge before an index, or of the nearest edge that is shown.
@@ -83,12 +79,8 @@ impl Slots {
                     let mut item = self.entry(canvas, logs, log, entry, rect);
                     item.subject = Some(Subject::Entry(log.id, index.into()));
                     add_to_vocabulary(canvas, logs, log, entry, &key);
-                    let state = State::of(logs, entry).text(is_down);
-                    described.push(format!(
-                        "{index}: {} ({})",
-                        item.title.clone().unwrap_or_default(),
-                        canvas.translate(&state)
-                    ));
+                    let state = canvas.translate(&State::of(logs, entry).text(is_down));
+                    described.push(format!("{index}: {} ({state})", item.title.as_deref().unwrap_or_default()));
                     item
                 }
                 None if canvas.mark(key.as_str()) == Some(Tone::Bad) => {
@@ -227,6 +219,6 @@ fn add_to_vocabulary(canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, entry: &Dr
     let rank = if log.leads(canvas) { follower_rank + 1 } else { follower_rank };
     // The translation of the position lists several phrases, separated by `|`.
     for word in linked_words.iter().map(String::as_str).chain(position.split('|')) {
-        canvas.vocabulary.add_ranked(word, entry.tone, rank, target.clone());
+        canvas.vocabulary.add_ranked(word, Some(entry.tone), rank, target.clone());
     }
 }

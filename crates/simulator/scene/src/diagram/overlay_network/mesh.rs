@@ -54,12 +54,8 @@ impl Mesh {
     /// Creates a mesh, with one peer per node. All cards get the size of the first peer's card, so the peers should
     /// have the same kinds of content throughout the run.
     pub fn new(peers: impl IntoIterator<Item = Peer>, ties: impl IntoIterator<Item = Tie>) -> Self {
-        Self {
-            peers: peers.into_iter().collect(),
-            ties: ties.into_iter().collect(),
-            is_circular: false,
-            card_width: Some(CARD_WIDTH),
-        }
+        let peers = peers.into_iter().collect();
+        Self { peers, ties: ties.into_iter().collect(), is_circular: false, card_width: Some(CARD_WIDTH) }
     }
 
     /// Makes the ties between neighbours curve along the ellipse.
@@ -90,7 +86,7 @@ impl Mesh {
         for size in card.into_iter().chain(discs) {
             let boxes = spread(points, size, area);
             let gap = if size == smallest { TOLERANCE } else { gap };
-            if boxes.iter().enumerate().all(|(index, rect)| rect.is_clear_of(&boxes[..index], gap)) {
+            if Rect::are_apart(&boxes, gap) {
                 return boxes;
             }
         }

@@ -119,18 +119,11 @@ impl Peer {
         }
         let state = self.shown_state(card).map(|state| state.describe(canvas));
         let parts = [Some(card.name.clone()), self.number.map(|number| number.to_string()), self.value.clone(), state];
-        let description = parts.into_iter().flatten().collect::<Vec<_>>().join(", ");
-        item.title = Some(description.clone());
-        canvas.describe(description);
+        canvas.set_title(&mut item, parts.into_iter().flatten().collect::<Vec<_>>().join(", "));
         if let Some(words) = &self.mention {
-            let words = canvas.translate(words);
-            for word in words.split('|') {
-                canvas.vocabulary.add_ranked(
-                    word,
-                    state_tone.unwrap_or_default(),
-                    MENTION_RANK,
-                    Target::Process(self.id),
-                );
+            let tone = Some(state_tone.unwrap_or_default());
+            for word in canvas.translate(words).split('|') {
+                canvas.vocabulary.add_ranked(word, tone, MENTION_RANK, Target::Process(self.id));
             }
         }
         add_with_faults(canvas, card, item);
@@ -207,7 +200,7 @@ pub(super) fn is_disc(rect: Rect) -> bool {
 }
 
 fn write_centred(item: &mut Item, text: String, y: f64, font: Font, ink: Ink) {
-    item.write(text, Point { x: 0.0, y }, font, Align::Middle, ink);
+    item.write_centred(text, Point { x: 0.0, y }, font, ink);
 }
 
 /// Places a node, and returns its face without texts.
@@ -224,9 +217,7 @@ pub(super) fn place_blank(canvas: &mut Canvas<'_>, card: &Card, rect: Rect, radi
     let emphasis = if mark.is_some() { Emphasis::Strong } else { Emphasis::Plain };
     item.shapes.push(border(&Card { emphasis, ..card.clone() }, local, radius, mark.or(fill)));
     if card.status == Status::Crashed {
-        let scale = 1.0;
-        let cross_size = symbol::ARROWHEAD;
-        item.shapes.extend(circled_cross(local.expanded(-space::XS).corner(), cross_size, scale));
+        item.shapes.extend(circled_cross(local.expanded(-space::XS).corner(), symbol::ARROWHEAD, 1.0));
     }
     item
 }

@@ -20,8 +20,6 @@ const LOST_AT: f64 = 0.8;
 const GAP: f64 = space::XS;
 /// The number of points at which a curve is tested against a node.
 const SAMPLES: u32 = 100;
-/// Passed to [`Stroke::draw`] to draw an arrowhead.
-const WITH_HEAD: bool = true;
 
 /// A line from one node to another. The element that places the nodes chooses its curve.
 #[derive(Clone, Debug, PartialEq)]
@@ -114,9 +112,9 @@ impl Tie {
             // Messages in flight between the two nodes will follow this curve.
             canvas.routing.featured.push(([self.from, self.to], curve));
         }
-        let [from, to] = [self.from, self.to].map(|id| canvas.name_of(&id.into()));
+        let [from, to] = [self.from, self.to].map(|id| canvas.name(id));
         let key = format!("{}/{from}-{to}", if self.is_message() { "trail" } else { "structure" });
-        let mut item = Item::new(&key, Rect::around_points(&curve));
+        let mut item = Item::around(&key, &curve);
         let is_separated = canvas.routing.separates(self.from, self.to);
         match self.kind {
             Kind::Live => return,
@@ -130,10 +128,10 @@ impl Tie {
                 return;
             }
             Kind::Link => item.shapes.push(Shape::curve(curve).stroked(Ink::LineStrong, line::THIN)),
-            Kind::Pointer(tone) => Stroke::thin(tone).draw(&mut item, curve, WITH_HEAD),
+            Kind::Pointer(tone) => item = Stroke::thin(tone).arrow(&key, curve),
             // An old trail is faint, so that it does not distract from the messages in flight.
             Kind::Trail(Tone::Muted) if self.label.is_none() => {
-                Stroke::FAINT.draw(&mut item, curve, WITH_HEAD);
+                item = Stroke::FAINT.arrow(&key, curve);
                 item.fade();
             }
             Kind::Trail(tone) => {
@@ -142,9 +140,7 @@ impl Tie {
                 let head = Shape::arrowhead(route.at(shaft_end), curve[3], symbol::LARGE_ARROWHEAD);
                 item.shapes = vec![pale_shaft(tone, shaft_end), head.filled(Ink::Tone(tone))];
             }
-            Kind::Lost => {
-                item.shapes = vec![pale_shaft(Tone::Bad, LOST_AT), cross(route.at(LOST_AT))];
-            }
+            Kind::Lost => item.shapes = vec![pale_shaft(Tone::Bad, LOST_AT), cross(route.at(LOST_AT))],
         }
         canvas.routing.obstacles.add_curve(curve);
         canvas.add(Layer::Lines, item);
@@ -153,8 +149,7 @@ impl Tie {
             let label_box = label.rect_at(canvas, curve[0], f64::MAX);
             let places =
                 if label.is_bare() { places_beside(&route, label_box) } else { label_positions(canvas, curve, label) };
-            let is_required = false;
-            canvas.float(&format!("{key}/label"), label.clone(), places, is_required);
+            canvas.float(&format!("{key}/label"), label.clone(), places);
         } else if self.kind != Kind::Link {
             canvas.describe(format!("{from} → {to}"));
         }

@@ -154,7 +154,7 @@ fn paint_branches(canvas: &mut Canvas<'_>, rows: &Rows, leaves: &[Leaf], first: 
         canvas.routing.obstacles.add(&[root, Point { x, ..end }, end]);
         if rows.level_width >= 2.0 * CHARACTER {
             let above = Point { x: x + rows.level_width.min(ROW) / 2.0, y: end.y - space::L };
-            item.write(bit.to_string(), above, Font::REGULAR, Align::Middle, Ink::of_text(stroke.tone));
+            item.write_centred(bit.to_string(), above, Font::REGULAR, Ink::of_text(stroke.tone));
         }
     }
     canvas.add(Layer::Lines, item);
@@ -170,15 +170,10 @@ fn is_one_subtree(leaves: &[Leaf]) -> bool {
 fn shade(canvas: &mut Canvas<'_>, rows: &Rows, leaves: &[Leaf], first: usize, left: f64) {
     let Some(label) = leaves.first().and_then(|leaf| leaf.subtree.as_ref()) else { return };
     let top = rows.card(first).centre.y - rows.pitch / 2.0;
-    let band = rows
-        .area
-        .with_left(left)
-        .with_top(top)
-        .top_part(as_length(leaves.len()) * rows.pitch)
-        .inset(0.0, space::XS / 2.0);
-    let mut item = Item::new(&format!("subtree/{first}"), band);
-    item.shapes.push(Shape::rounded(band, radius::CARD).shaded(Ink::Tone(label.tone), opacity::SHADE));
-    canvas.add(Layer::Regions, item);
+    let rows_area = rows.area.with_left(left).with_top(top).top_part(as_length(leaves.len()) * rows.pitch);
+    let band = rows_area.inset(0.0, space::XS / 2.0);
+    let shade = Shape::rounded(band, radius::CARD).shaded(Ink::Tone(label.tone), opacity::SHADE);
+    canvas.add(Layer::Regions, Item::new(&format!("subtree/{first}"), band).with(shade));
     canvas.reserved.has_shaded_groups = true;
     // In a narrow view, the ties would cross a long label, so labels use their short text. The last band's label is
     // clear of the ties, and keeps its full text.
@@ -202,12 +197,10 @@ fn paint_leaf(canvas: &mut Canvas<'_>, rows: &Rows, leaf: &Leaf, rect: Rect, [id
         // Underlines the digits that the identifier shares with the key.
         let left = identifier.centre.x - Font::BOLD.width(&digits) / 2.0;
         let underline_width = Font::BOLD.width(digits.get(..leaf.shared_bits(key)).unwrap_or(&digits));
-        face.shapes.push(
-            Shape::rounded(Rect::from_top_left(left, space::M, underline_width, space::XS), 0.0)
-                .filled(Ink::Tone(tone)),
-        );
+        let underline = Rect::from_top_left(left, space::M, underline_width, space::XS);
+        face.shapes.push(Shape::rounded(underline, 0.0).filled(Ink::Tone(tone)));
     }
-    face.write(digits, identifier.centre, Font::BOLD, Align::Middle, ink);
+    face.write_centred(digits, identifier.centre, Font::BOLD, ink);
     let mut parts = vec![card.name.clone(), leaf.identifier.describe(canvas)];
     parts.extend(leaf.subtree.as_ref().map(|label| label.describe(canvas)));
     if let Some(Distance { length, label }) = &leaf.distance {
@@ -221,8 +214,7 @@ fn paint_leaf(canvas: &mut Canvas<'_>, rows: &Rows, leaf: &Leaf, rect: Rect, [id
         face.write(text.unwrap_or_default(), start, Font::BOLD, Align::Start, Ink::of_text(label.tone));
         parts.push(label.describe(canvas));
     }
-    face.title = Some(parts.join(", "));
-    canvas.describe(parts.join(", "));
+    canvas.set_title(&mut face, parts.join(", "));
     add_with_faults(canvas, card, face);
 }
 
@@ -259,25 +251,15 @@ impl Element for Trie {
         let centre = Point { x: area.left() + branches_width + width / 2.0, y: top + pitch / 2.0 };
         let first_card = Rect { centre, width, height: (pitch - ROW).max(CHIP_HEIGHT) };
         let key = self.key.as_ref().map(|(position, chip)| (*position, chip.tone));
-        let rows = Rows {
-            area,
-            first_card,
-            count: self.leaves.len(),
-            key,
-            pitch,
-            level_width: branches_width / as_length(depth(&self.leaves).max(1)),
-        };
+        let level_width = branches_width / as_length(depth(&self.leaves).max(1));
+        let rows = Rows { area, first_card, count: self.leaves.len(), key, pitch, level_width };
         paint_branches(canvas, &rows, &self.leaves, 0, area.left() + space::XS);
 
         let digit_count = self.leaves.first().map_or(0, |leaf| canvas.translate(&leaf.identifier.text).len());
         let height = CHIP_HEIGHT.min(first_card.height - space::S);
         // These two boxes are relative to a card's centre. The identifier has one character of padding on each side.
-        let identifier = Rect::from_top_left(
-            NAME_WIDTH - width / 2.0,
-            -height / 2.0,
-            as_length(digit_count + 2) * CHARACTER,
-            height,
-        );
+        let identifier_width = as_length(digit_count + 2) * CHARACTER;
+        let identifier = Rect::from_top_left(NAME_WIDTH - width / 2.0, -height / 2.0, identifier_width, height);
         // The bar follows the identifier, and leaves room for its label at the card's right end.
         let bar =
             Rect::from_edges(identifier.right() + space::M, -space::L, width / 2.0 - 2.0 * height::TEXT, space::L);

@@ -11,15 +11,66 @@ pub use partitions::{DrawnPartition, LanePartition};
 pub(super) use trails::MessageLine;
 pub use trails::{DrawnPast, DrawnTrail};
 
+use super::Chip;
 use super::canvas::{Canvas, Layer};
-use super::{Chip, Gestures};
 use crate::graphics::scale::line;
 use crate::graphics::{Ink, Item, LaneGrid, Shape};
 use crate::layout::Point;
+use crate::{Rect, Text};
 use consistory_kernel::ProcessId;
 
 /// The width of the area around a lane in which a gesture starts.
 const CONTROL_WIDTH: f64 = 36.0;
+
+/// The statements that gestures on the lanes of a space-time diagram issue. In them, `{from}` stands for the process at
+/// whose lane the gesture starts, and `{to}` for the one at whose lane a drag ends.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Gestures {
+    drag: &'static str,
+    click: Option<&'static str>,
+    hint: Text,
+}
+
+/// A process's lane in a space-time diagram, with the scenario statements that gestures on it issue.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LaneControl {
+    /// Where a gesture on the lane starts, in CSS pixels. The lane runs along its middle.
+    pub area: Rect,
+    /// The statement of a click.
+    pub click: Option<String>,
+    /// The statement of a drag to each of [the lanes](crate::figure::Drawing::controls), or `None` for this lane
+    /// itself.
+    pub drags: Vec<Option<String>>,
+    /// The sentence that explains the gestures.
+    pub hint: Text,
+}
+
+impl Gestures {
+    /// Declares the statement of a drag, such as `send {from} {to}`. `hint` tells the user about the gestures.
+    pub fn new(drag: &'static str, hint: Text) -> Self {
+        Self { drag, click: None, hint }
+    }
+
+    /// Declares the statement of a click, such as `event {from}`.
+    #[must_use]
+    pub fn click(self, statement: &'static str) -> Self {
+        Self { click: Some(statement), ..self }
+    }
+
+    /// Adds a control for each process, given the area of its lane.
+    fn add_controls(&self, canvas: &mut Canvas<'_>, lanes: &[(ProcessId, Rect)]) {
+        let names: Vec<String> = lanes.iter().map(|(id, _)| canvas.name(*id)).collect();
+        for ((_, area), from) in lanes.iter().zip(&names) {
+            let drag = |to: &String| (to != from).then(|| self.drag.replace("{from}", from).replace("{to}", to));
+            canvas.controls.push(LaneControl {
+                area: *area,
+                click: self.click.map(|click| click.replace("{from}", from)),
+                drags: names.iter().map(drag).collect(),
+                hint: self.hint.clone(),
+            });
+        }
+    }
+}
 
 /// What is at the start of a lane.
 #[derive(Clone, Debug, PartialEq)]
@@ -68,7 +119,7 @@ impl ProcessLines {
     /// Adds a lane to the figure's description for screen readers. `entries` describe what happens on the lane.
     pub(super) fn describe(&self, canvas: &mut Canvas<'_>, lane: usize, mut entries: Vec<String>) {
         let name = match &self.heads[lane] {
-            Head::Card(id) => canvas.name_of(&(*id).into()),
+            Head::Card(id) => canvas.name(*id),
             Head::Label(label) => label.describe(canvas),
         };
         entries.retain(|entry| !entry.is_empty());

@@ -98,9 +98,7 @@ impl ProcessLines {
             let current = canvas.routing.past.partitions.iter().filter(|drawn| drawn.is_current);
             let lines = current.map(|drawn| drawn.line).collect();
             // On a time axis, the sides are marked only by lines and have no areas.
-            let areas = Vec::new();
-            let largest_area = 0;
-            canvas.reserved.division = Some(Division { lines, ..Division::new(scene, areas, largest_area) });
+            canvas.reserved.division = Some(Division { lines, ..Division::new(scene, Vec::new(), 0) });
         }
     }
 
@@ -123,17 +121,11 @@ impl ProcessLines {
     /// are skipped.
     pub(in crate::diagram) fn border_lanes(&self, sides: &[Vec<ProcessId>]) -> Vec<usize> {
         let members: Vec<_> = self.cards().filter(|(_, id)| sides.iter().any(|side| side.contains(id))).collect();
-        let mut lanes = Vec::new();
-        for (&(_, previous), &(lane, process)) in members.iter().zip(members.iter().skip(1)) {
-            if separates(sides, previous, process) {
-                lanes.push(lane);
-            }
-        }
-        lanes
+        let neighbours = members.iter().zip(members.iter().skip(1));
+        let borders = neighbours.filter(|((_, previous), (_, process))| separates(sides, *previous, *process));
+        borders.map(|(_, (lane, _))| *lane).collect()
     }
-}
 
-impl ProcessLines {
     /// Shades the lanes that a partition cuts off, and names each of their sides.
     fn shade(
         &self,
@@ -193,18 +185,10 @@ fn label(canvas: &mut Canvas<'_>, key: &str, label: Chip, areas: &[Rect]) {
         let start = left.min(area.centre.x);
         // The crosses of stopped messages are on the edge that faces the other lanes.
         let (top, bottom) = if area.centre.y > middle.y { (bottom, top) } else { (top, bottom) };
-        let inside = [
-            (start, top),
-            (start, bottom),
-            (area.centre.x, top),
-            (area.centre.x, bottom),
-            (right, top),
-            (right, bottom),
-        ];
+        let inside = [start, area.centre.x, right].into_iter().flat_map(move |x| [(x, top), (x, bottom)]);
         let outside = [(start, area.top() - y), (start, area.bottom() + y), (area.left() - x, top)];
-        inside.into_iter().chain(outside).map(|(x, y)| Point { x, y })
+        inside.chain(outside).map(|(x, y)| Point { x, y })
     };
     canvas.describe(label.describe(canvas));
-    let is_required = false;
-    canvas.float(key, label, areas.iter().flat_map(around).collect(), is_required);
+    canvas.float(key, label, areas.iter().flat_map(around).collect());
 }

@@ -184,7 +184,7 @@ impl ProcessLines {
         }
         let line = Stroke::thin(Tone::Bad).apply(Shape::polyline(&ends));
         canvas.cover(Rect::square(ends[1], symbol::SMALL_DOT));
-        canvas.add(Layer::Lines, Item::new(key, Rect::around_points(&ends)).with(line).with(cross(ends[1])));
+        canvas.add(Layer::Lines, Item::around(key, &ends).with(line).with(cross(ends[1])));
         self.record(canvas, key, MessageLine { ends, ..message_line }, Some(loss));
         ends
     }
@@ -212,8 +212,7 @@ impl ProcessLines {
         }
         if start != sent {
             let wait = Shape::line(&[sent, start], Ink::Soft, line::REGULAR).patterned(dashes::DOTTED);
-            canvas
-                .add(Layer::Regions, Item::new(&format!("{key}/wait"), Rect::around_points(&[sent, start])).with(wait));
+            canvas.add(Layer::Regions, Item::around(&format!("{key}/wait"), &[sent, start]).with(wait));
         }
         self.record(canvas, key, MessageLine { ends: [start, received], ..message_line }, None);
         start

@@ -65,7 +65,7 @@ impl Coordinator {
             && !canvas.routing.is_at_violation
         {
             let ends = [Point { y: client.bottom(), ..client.centre }, Point { y: rect.top(), ..rect.centre }];
-            let mut item = Item::new(&format!("{}/client", self.key()), Rect::around_points(&ends));
+            let mut item = Item::around(&format!("{}/client", self.key()), &ends);
             item.shapes.push(Shape::line(&ends, Ink::Tone(Tone::Client), line::THIN).patterned(dashes::DOTTED));
             canvas.add(Layer::Lines, item);
         }
@@ -82,7 +82,7 @@ impl Coordinator {
         let start = Point { y: rect.bottom(), ..rect.inset(HEIGHT / 2.0, 0.0).nearest(card.centre) };
         let ends = [start, Point { y: card.top(), ..card.centre }];
         let link = Shape::line(&ends, Ink::LineStrong, line::REGULAR).patterned(dashes::DOTTED);
-        canvas.add(Layer::Lines, Item::new(&format!("{}/node", self.key()), Rect::around_points(&ends)).with(link));
+        canvas.add(Layer::Lines, Item::around(&format!("{}/node", self.key()), &ends).with(link));
         canvas.owner = None;
         // No partition line may pass between the operation and its node. The operation and the space between the two
         // are therefore reserved as parts of the node.

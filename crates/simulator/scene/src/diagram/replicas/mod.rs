@@ -150,10 +150,8 @@ impl Replicas {
     fn bands(&self, sizing: &Sizing<'_>, width: f64) -> Stack<Band<'_>> {
         let grid = self.grid(width);
         let mut stack = Stack::new();
-        stack.add(
-            Band::Clients,
-            (as_length(self.client_grid(sizing, width).rows) * (client::HEIGHT + GAP) - GAP).max(0.0),
-        );
+        let client_rows = as_length(self.client_grid(sizing, width).rows);
+        stack.add(Band::Clients, (client_rows * (client::HEIGHT + GAP) - GAP).max(0.0));
         let fan_height = sizing.abridge((FAN_HEIGHT, ROUTE_HEIGHT));
         let mut fan_height_max = ARCH_HEIGHT_MAX;
         if let Some(coordinators) = &self.coordinators {
@@ -212,10 +210,8 @@ impl Replicas {
         for (column, card) in cards.iter().enumerate() {
             // Each earlier border moves a card to the right. Subtracting half of all borders keeps the row centred.
             let x = grid.offset(column) + (borders_before(column) - border_count / 2.0) * border_gap;
-            card.paint(
-                canvas,
-                Rect { centre: cards_area.centre.moved(x, 0.0), width: grid.card_width(), ..cards_area },
-            );
+            let centre = cards_area.centre.moved(x, 0.0);
+            card.paint(canvas, Rect { centre, width: grid.card_width(), ..cards_area });
             // The card's messages start and end at its top edge.
             canvas.set_port_side(UP);
         }
@@ -260,7 +256,7 @@ impl Element for Replicas {
     }
 
     fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
-        placed.extend(sizing.scene.clients.iter().map(|client| client.id));
+        placed.extend(sizing.scene.client_ids());
         placed.extend(self.cards.iter().map(|card| card.id));
         placed.extend(self.coordinators.iter().flatten().map(|coordinator| coordinator.node));
     }

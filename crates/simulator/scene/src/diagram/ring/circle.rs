@@ -100,9 +100,7 @@ impl Circle {
 
     /// Returns the point at an angle, at the distance `outward` outside the circle. A negative distance is inside.
     pub(super) fn at_turn(&self, turn: f64, outward: f64) -> Point {
-        let direction = on_circle(turn);
-        let radius_scale = 1.0;
-        self.bounds().expanded(outward).on_ring(direction, radius_scale)
+        self.bounds().expanded(outward).on_ring(on_circle(turn), 1.0)
     }
 
     pub(super) fn at(&self, position: u32, outward: f64) -> Point {

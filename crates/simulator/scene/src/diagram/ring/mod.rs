@@ -125,14 +125,9 @@ impl Ring {
         let ring = Block::of(self);
         // The empty spaces push `side` to the top, and the ring toward the middle. A weight of 0 keeps a block from
         // growing.
-        let wide = Block::row([
-            Block::column([side.clone().weight(0), Block::space(0, LINES_BELOW)])
-                .or_abridged(side.clone())
-                .width(SIDE_CHARACTERS)
-                .weight(0),
-            ring.clone(),
-            Block::space(SIDE_CHARACTERS / 2, 0),
-        ]);
+        let corner = Block::column([side.clone().weight(0), Block::space(0, LINES_BELOW)]).or_abridged(side.clone());
+        let corner = corner.width(SIDE_CHARACTERS).weight(0);
+        let wide = Block::row([corner, ring.clone(), Block::space(SIDE_CHARACTERS / 2, 0)]);
         Block::either(wide, Block::column([side, ring]))
     }
 
@@ -249,8 +244,7 @@ impl Ring {
             let places = circle.places(*position, chip.rect_at(canvas, at, f64::MAX), space::XL);
             canvas.float_with_leader(&key, chip.clone(), places, at);
         }
-        let keys: Vec<String> = self.keys.iter().map(|key| key.chip.describe(canvas)).collect();
-        canvas.describe(keys.join(", "));
+        canvas.describe(canvas.list(self.keys.iter().map(|key| &key.chip)));
     }
 
     fn paint_lines(&self, canvas: &mut Canvas<'_>, circle: &Circle) {
@@ -277,11 +271,9 @@ fn paint_dot(canvas: &mut Canvas<'_>, circle: &Circle, position: u32, tone: Tone
     canvas.add(Layer::Content, item);
     if let Some(label) = label {
         // The label is tried at these distances outside the circle, and then inside it.
-        let centres = [height::LINE, height::ROW, height::TWO_LINES, -height::ROW, -height::TWO_LINES]
-            .map(|outward| circle.at(position, outward))
-            .into();
-        let is_required = false;
-        canvas.float(&format!("{key}/label"), label.clone(), centres, is_required);
+        let distances = [height::LINE, height::ROW, height::TWO_LINES, -height::ROW, -height::TWO_LINES];
+        let centres = distances.map(|outward| circle.at(position, outward)).into();
+        canvas.float(&format!("{key}/label"), label.clone(), centres);
     }
 }
 
@@ -320,11 +312,8 @@ impl Element for Ring {
         }
         self.paint_circle(canvas, &circle);
         if let Some(text) = &self.centre {
-            let room = Rect {
-                centre: circle.centre,
-                width: CENTRE_TEXT_WIDTH * circle.radius,
-                height: 3.0 * Font::REGULAR.line_height(),
-            };
+            let height = 3.0 * Font::REGULAR.line_height();
+            let room = Rect { centre: circle.centre, width: CENTRE_TEXT_WIDTH * circle.radius, height };
             let is_centred = true;
             Label::large(text.clone()).write(canvas, "ring/centre", room, is_centred);
         }

@@ -205,10 +205,8 @@ impl<'a> Painter<'a> {
 
     /// Returns the x coordinate of the column of times, which keeps clear of the widest note.
     fn times_x(&self) -> f64 {
-        let Some(first) = self.sequence.process_ids().next().filter(|_| self.sequence.notes().next().is_some()) else {
-            return TIMES_WIDTH / 2.0;
-        };
-        (self.x(first) - NOTE_WIDTH_MAX / 2.0 - TIMES_WIDTH / 2.0).max(TIMES_WIDTH / 2.0)
+        let first = self.sequence.process_ids().next().filter(|_| self.sequence.notes().next().is_some());
+        first.map_or(0.0, |first| self.x(first) - NOTE_WIDTH_MAX / 2.0 - TIMES_WIDTH / 2.0).max(TIMES_WIDTH / 2.0)
     }
 
     /// Returns the distance between two processes. Notes need more of it than arrows.

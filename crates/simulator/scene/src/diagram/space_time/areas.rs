@@ -74,7 +74,7 @@ impl Cut {
         let [first_corner, _] = beside_lane(first_lane, grid.along.start, 0.0);
         let [_, last_corner] = beside_lane(last_lane, grid.along.start, 0.0);
         let outline = [&[first_corner], &edge[..], &[last_corner]].concat();
-        let mut item = Item::new(key, Rect::around_points(&outline));
+        let mut item = Item::around(key, &outline);
         item.shapes.push(shade(Shape::rounded_polyline(&outline, radius::AREA), self.label.tone));
         if let Some(line) = self.line {
             canvas.routing.obstacles.add(&edge);
@@ -91,11 +91,8 @@ impl Cut {
         for (lane, along) in shaded() {
             // If the cut has a line, the label goes just after or just before the line. Otherwise the label goes at the
             // start or the end of the shaded past.
-            let places = if self.line.is_some() {
-                [along + half_label_length, along - half_label_length]
-            } else {
-                [grid.along.start + half_label_length, along - half_label_length]
-            };
+            let first_place = if self.line.is_some() { along } else { grid.along.start } + half_label_length;
+            let places = [first_place, along - half_label_length];
             centres.extend(places.into_iter().flat_map(|along| beside_lane(lane, along, inset)));
         }
         // As a last resort, the label goes on a lane, just after the cut.
@@ -123,12 +120,8 @@ impl Wait {
         let events = if self.during.start < grid.shown.start { events.union(start) } else { events };
         let rect = events.expanded(MARGIN);
         let key = format!("lanes/wait/{}/{}", self.lane, self.during.start);
-        let mut item = Item::new(&key, rect);
-        item.shapes.push(Shape {
-            fill: Some((Ink::Tone(self.label.tone), 2.0 * opacity::SHADE)),
-            ..Shape::rounded(rect, radius::AREA)
-        });
-        canvas.add(Layer::Regions, item);
+        let shade = Shape::rounded(rect, radius::AREA).shaded(Ink::Tone(self.label.tone), 2.0 * opacity::SHADE);
+        canvas.add(Layer::Regions, Item::new(&key, rect).with(shade));
         canvas.reserved.content.push(rect);
         grid.label_beside(canvas, &format!("{key}/label"), &self.label, rect);
     }

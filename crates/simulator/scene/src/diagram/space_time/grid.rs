@@ -196,8 +196,7 @@ impl Grid {
         centres.sort_by_cached_key(|centre| {
             self.arrows.iter().filter(|point| label_box.translated(*centre).contains(**point)).count()
         });
-        let is_required = false;
-        canvas.float(key, label.clone(), centres, is_required);
+        canvas.float(key, label.clone(), centres);
     }
 
     /// Queues a label beside a box, preferably on the side that faces away from the other lanes.

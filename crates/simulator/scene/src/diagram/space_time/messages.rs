@@ -7,13 +7,13 @@
 use super::grid::Grid;
 use super::{Chip, LanePoint, SpaceTime};
 use crate::diagram::canvas::{Canvas, Layer};
-use crate::diagram::overlay::{LABEL_FRACTIONS, Stroke, straight};
+use crate::diagram::overlay::{LABEL_FRACTIONS, Stroke};
 use crate::diagram::process_lines::MessageLine;
 use crate::diagram::routing::{Carried, Carrier};
 use crate::graphics::Item;
 use crate::graphics::scale::{line, opacity, space};
 use crate::layout::Point;
-use crate::route::{on_curve, quadratic};
+use crate::route::{on_curve, quadratic, straight};
 use crate::{Loss, Rect, length};
 use consistory_kernel::MessageId;
 
@@ -150,9 +150,7 @@ impl LaneMessage {
     }
 
     fn draw(&self, curve: [Point; 4], opacity: f64) -> Item {
-        let mut item = Item::new(&self.key(), Rect::around_points(&curve));
-        let has_head = true;
-        self.stroke.draw(&mut item, curve, has_head);
+        let mut item = self.stroke.arrow(&self.key(), curve);
         if self.flight.is_some() {
             item.shapes = item.shapes.into_iter().map(|shape| shape.thickened(line::REGULAR)).collect();
         } else if !self.stroke.is_strong {

@@ -166,12 +166,8 @@ impl SpaceTime {
                     if self.phases.is_empty()
                         && let Some(card) = canvas.sizing.scene.card(*id)
                     {
-                        canvas.set_content(Card {
-                            emphasis: Emphasis::Plain,
-                            badge: Text::plain(""),
-                            strip: None,
-                            ..card.clone()
-                        });
+                        let badge = Text::plain("");
+                        canvas.set_content(Card { emphasis: Emphasis::Plain, badge, strip: None, ..card.clone() });
                     }
                     canvas.set_port(*id, grid.at(lane, port_along));
                 }
@@ -193,9 +189,8 @@ fn place_head(canvas: &mut Canvas<'_>, id: ProcessId, rect: Rect) {
     let card = canvas.sizing.scene.card(id);
     let is_narrow_client = card.is_none() && rect.width < grid::CARD_WIDTH_MAX;
     let rect = if is_narrow_client { Rect { width: rect.width.min(COLUMN_MIN), ..rect } } else { rect };
-    canvas.place(id, rect);
     let is_faulty = card.is_some_and(|card| card.tone == Tone::Bad);
-    canvas.set_frame(rect, is_faulty.then_some(Tone::Bad));
+    canvas.place_framed(id, rect, rect, is_faulty.then_some(Tone::Bad));
 }
 
 impl Element for SpaceTime {
@@ -224,10 +219,7 @@ impl Element for SpaceTime {
         let mut grid = Grid::new(self, canvas, rect);
         let scene = canvas.sizing.scene;
         // Tells the message layer which processes have lanes, because this diagram draws their messages itself.
-        canvas
-            .routing
-            .lanes
-            .extend(scene.cards.iter().map(|card| card.id).chain(scene.clients.iter().map(|client| client.id)));
+        canvas.routing.lanes.extend(scene.node_ids().chain(scene.client_ids()));
         canvas.routing.label_height = Some(LABEL_HEIGHT * grid.zoom);
         canvas.routing.labels_max = Some(LABELS_MAX);
         self.paint_lanes(canvas, &grid);
@@ -255,8 +247,7 @@ impl Element for SpaceTime {
             let distance_from_lane = if grid.is_downward { label_box.width } else { label_box.height / 2.0 };
             let centre =
                 grid.point(grid.along.end - grid.length_of(label_box) / 2.0, grid.across(0) - distance_from_lane);
-            let is_required = false;
-            canvas.float("lanes/time", label, vec![centre], is_required);
+            canvas.float("lanes/time", label, vec![centre]);
         }
     }
 }

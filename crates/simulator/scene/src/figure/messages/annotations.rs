@@ -133,8 +133,7 @@ fn place_on_edge(size: Rect, outline: Rect, card: Rect, occupied: &[Rect], scale
 
 /// Returns a free box of a size next to an anchor.
 fn free_place(size: Rect, anchor: Rect, occupied: &[Rect], cx: &MessageContext<'_>) -> Option<Rect> {
-    let view = Rect::from_top_left(0.0, 0.0, cx.layout.width, cx.layout.note_top);
-    let inside = view.inset(size.width / 2.0 + space::XS, size.height / 2.0);
+    let inside = cx.layout.above_note().inset(size.width / 2.0 + space::XS, size.height / 2.0);
     // The centres of the boxes that just keep clear of the anchor are on the edges of this box.
     let around = anchor.inset(-size.width / 2.0 - space::XXS, -size.height / 2.0 - space::XXS);
     let first_x = anchor.left() + size.width.min(anchor.width) / 2.0;

@@ -36,9 +36,7 @@ pub(super) fn draw(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) ->
         }
         let is_thick = track.is_pending() && !track.is_background && !is_busy;
         for path in paths(track, cx) {
-            if let Some(cross) = add_arrow(&mut item.shapes, track, &path, texts, is_thick, cx) {
-                crosses.push(cross);
-            }
+            crosses.extend(add_arrow(&mut item.shapes, track, &path, texts, is_thick, cx));
         }
         if is_thick
             && track.lost_at.is_none()
@@ -108,11 +106,8 @@ fn add_arrow(
     let scale = cx.layout.scale;
     let is_request = !track.message.flight.is_response();
     // The red dashes of a refusal would look like the line of a partition.
-    let ink = Ink::Tone(if track.is_pending() && !is_request && !cx.partition.is_empty() {
-        track.message.flight.tone
-    } else {
-        track.tone()
-    });
+    let keeps_own_tone = track.is_pending() && !is_request && !cx.partition.is_empty();
+    let ink = Ink::Tone(if keeps_own_tone { track.message.flight.tone } else { track.tone() });
     let width = scale * if is_thick { line::REGULAR } else { line::THIN };
     let head = scale * if is_thick { symbol::LARGE_ARROWHEAD } else { symbol::ARROWHEAD };
     let arrow = track.motion.arrow;

@@ -63,7 +63,7 @@ impl Columns {
         let pill_link = ends.into_iter().find(|id| !self.rows.contains(id)).map(|pill| PillLink {
             pill,
             row: if pill == flight.from { flight.to } else { flight.from },
-            is_client: layout.clients.iter().any(|(client, _)| *client == pill),
+            is_client: layout.is_client(pill),
             passes_rows,
         });
         if let Some(link) = pill_link
@@ -130,13 +130,8 @@ impl Columns {
         let detour = if is_from_row { detour } else { detour.reversed() };
 
         let slowest_at = (!is_routine).then_some(detour.slowest_at);
-        Some(Motion {
-            path: detour.path(layout.scale),
-            arrow: Span::WHOLE,
-            travel: DETOUR_TRAVEL,
-            stop: 1.0,
-            slowest_at,
-        })
+        let path = detour.path(layout.scale);
+        Some(Motion { travel: DETOUR_TRAVEL, slowest_at, ..Motion::steady(path) })
     }
 
     /// Returns the x coordinate of a straight message between a pill and a row. The two directions are a little apart.
@@ -176,12 +171,8 @@ impl Columns {
                 Some(bracket.stroked(Ink::Tone(message.tone()), line::HEAVY * layout.scale))
             }
             Extent::Cut => {
-                let ends = [0.0, row.height / layout.scale + space::M];
-                Some(Shape::line(
-                    &ends.map(|depth| point(self.middle(content), depth)),
-                    Ink::Tone(Tone::Bad),
-                    line::HEAVY * layout.scale,
-                ))
+                let ends = [0.0, row.height / layout.scale + space::M].map(|depth| point(self.middle(content), depth));
+                Some(Shape::line(&ends, Ink::Tone(Tone::Bad), line::HEAVY * layout.scale))
             }
         }
     }
@@ -217,7 +208,7 @@ impl Columns {
     fn label_end(&self, message: &Message, layout: &Layout) -> ProcessId {
         let flight = &message.flight;
         let rank = |id: ProcessId| {
-            if layout.clients.iter().any(|(client, _)| *client == id) {
+            if layout.is_client(id) {
                 usize::MAX
             } else if self.rows.contains(&id) {
                 // `hubs` has the leaders and then the candidates. Other rows rank after both.

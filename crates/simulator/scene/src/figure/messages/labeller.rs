@@ -17,12 +17,12 @@
 //! - A *group* is a list of equal messages, given as indices into the tracks.
 //! - A *kind* is a list of messages that have the same name, also given as indices.
 
-use super::nearby::{nearby, nearby_fractions};
+use super::nearby::{WHOLE_ROUTE, nearby, nearby_fractions};
 use super::still::{CROSS_RADIUS, MessageLabel};
 use super::tokens::{self, Token};
 use super::{MessageContext, Track, losses};
 use crate::graphics::scale::{TOLERANCE, client, font_size, space, symbol};
-use crate::graphics::{Align, Font, Ink, Item, Obstacles, Shape, as_length};
+use crate::graphics::{Font, Ink, Item, Obstacles, Shape, as_length};
 use crate::layout::Point;
 use crate::{Delivery, Rect, Route};
 use consistory_kernel::Time;
@@ -51,8 +51,6 @@ const SEARCH_STEP: Point = Point { x: 10.0, y: 4.0 };
 /// The cost of a place away from the route is its distance from the route, plus penalties of this size. One penalty is
 /// added if the label covers a frame or a table. A shortened label gets a penalty for each wording that it skips.
 const PENALTY: f64 = 45.0;
-/// The value of `reach` that lets a label go anywhere on its route. See [`Labeller::label_on_route`].
-const WHOLE_ROUTE: f64 = 1.0;
 
 /// Where a label is relative to its arrow.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -83,24 +81,15 @@ impl<'a> Labeller<'a> {
         let arriving =
             tracks.iter().filter(|track| track.is_pending() && track.lost_at.is_none() && !track.is_background);
         let arriving = arriving.flat_map(Track::arrow_points).collect();
-        Self {
-            cx,
-            time,
-            occupied,
-            arriving,
-            lines: lines_to_avoid(tracks, cx),
-            labels: Vec::new(),
-            annotations: Vec::new(),
-        }
+        let lines = lines_to_avoid(tracks, cx);
+        Self { cx, time, occupied, arriving, lines, labels: Vec::new(), annotations: Vec::new() }
     }
 
     /// Labels the first track of a group for which there is room, and returns whether there was one. It prefers the
     /// full wording, centred on the arrow.
     pub(super) fn label_one(&mut self, tracks: &mut [Track], group: &[usize], may_shorten: bool) -> bool {
-        let wordings: Vec<Vec<Token>> = group
-            .iter()
-            .map(|index| tokens::of(&tracks[*index].message, tracks[*index].tone(), self.cx).collect())
-            .collect();
+        let tokens_of = |track: &Track| tokens::of(&track.message, track.tone(), self.cx).collect();
+        let wordings: Vec<Vec<Token>> = group.iter().map(|index| tokens_of(&tracks[*index])).collect();
         // Between the rows of logs, a label stays in its column even if it covers other lines.
         if self.cx.diagram.routing.columns.is_none() {
             for side in [Side::OnArrow, Side::Beside] {
@@ -141,7 +130,7 @@ impl<'a> Labeller<'a> {
             let rect = token.bounds.translated(*place);
             let with_margin = rect.expanded(if is_beside { space::XS } else { 1.0 });
             let mut other_lines = self.lines.iter().filter(|(route, _)| *route != Some(track.route));
-            self.view().inset(EDGE, 0.0).encloses(rect)
+            self.cx.layout.above_note().inset(EDGE, 0.0).encloses(rect)
                 && (is_beside || ends.iter().all(|(end, gap)| rect.distance(*end) >= *gap))
                 && self.is_free(rect)
                 && !self.cx.layout.overlaps_content(rect)
@@ -183,7 +172,7 @@ impl<'a> Labeller<'a> {
     /// the distance from the message's position, as a fraction of the route. The token is moved sideways by one of
     /// `shifts`.
     pub(super) fn label_on_route(&mut self, track: &mut Track, token: &Token, reach: f64, shifts: &[f64]) -> bool {
-        let view = self.view();
+        let view = self.cx.layout.above_note();
         let bounds = token.bounds;
         // `bounds` is relative to the label's place. Between these two x coordinates, the label stays inside the view.
         let x_min = EDGE - bounds.left();
@@ -272,14 +261,9 @@ impl<'a> Labeller<'a> {
         }
         let Some((token, place)) = best else { return };
         let ink = Ink::Tone(track.tone());
-        let mut connector = Item::new("leader", Rect::default());
-        connector.shapes.push(Shape::line(
-            &[anchor, token.bounds.translated(place).nearest(anchor)],
-            ink,
-            layout.scale,
-        ));
-        connector.shapes.push(Shape::circle(anchor, symbol::SMALL_DOT * layout.scale).filled(ink));
-        self.annotations.push(connector);
+        let leader = Shape::line(&[anchor, token.bounds.translated(place).nearest(anchor)], ink, layout.scale);
+        let dot = Shape::circle(anchor, symbol::SMALL_DOT * layout.scale).filled(ink);
+        self.annotations.push(Item::new("leader", Rect::default()).with(leader).with(dot));
         self.put(track, token, place);
     }
 
@@ -318,7 +302,7 @@ impl<'a> Labeller<'a> {
             let mut candidates = offsets.into_iter().map(|(x, y)| name.translated(Point { x, y }));
             let Some(rect) = candidates.find(|rect| self.has_room_for_name(*rect)) else { continue };
             let mut item = Item::new("name", rect);
-            item.write(track.name.clone(), rect.centre, font, Align::Middle, Ink::Tone(track.tone()));
+            item.write_centred(track.name.clone(), rect.centre, font, Ink::Tone(track.tone()));
             for line in &mut item.texts {
                 line.has_halo = true;
             }
@@ -331,7 +315,7 @@ impl<'a> Labeller<'a> {
     fn has_room_for_name(&self, rect: Rect) -> bool {
         let with_margin = rect.expanded(space::XS);
         self.is_free(rect)
-            && rect.right() + EDGE <= self.view().right()
+            && rect.right() + EDGE <= self.cx.layout.above_note().right()
             && self.is_off_commit_lines(with_margin)
             && self.lines.iter().all(|(_, line)| line.crossing(with_margin) == 0)
     }
@@ -356,14 +340,9 @@ impl<'a> Labeller<'a> {
         lines.all(|line| line.scaled(self.cx.layout.scale).gap(rect) >= 1.0)
     }
 
-    /// Returns the area that labels may use: the whole view, except for the diagram's note at the bottom.
-    fn view(&self) -> Rect {
-        Rect::from_top_left(0.0, 0.0, self.cx.layout.width, self.cx.layout.note_top)
-    }
-
     /// Returns whether a box is in view, and about a pixel or more away from every occupied box.
     fn is_free(&self, rect: Rect) -> bool {
-        self.view().encloses(rect) && rect.is_clear_of(&self.occupied, 1.0 - TOLERANCE)
+        self.cx.layout.above_note().encloses(rect) && rect.is_clear_of(&self.occupied, 1.0 - TOLERANCE)
     }
 }
 

@@ -184,12 +184,8 @@ impl MessageLayer {
         for (track, flight) in flights.iter().enumerate() {
             let Some(route) = layout.route(flight.from, flight.to) else { continue };
             let position = route.at(progress(flight));
-            marks.push(Mark {
-                track,
-                position,
-                rect: Rect::square(position, Mark::DOT_RADIUS * layout.scale),
-                is_dot: true,
-            });
+            let rect = Rect::square(position, Mark::DOT_RADIUS * layout.scale);
+            marks.push(Mark { track, position, rect, is_dot: true });
         }
     }
 

@@ -15,7 +15,7 @@ const DOT_OFFSET_MAX: u32 = 30;
 /// If a message will be lost, its label is at this fraction of the way to the cross that marks the loss.
 const LOST_LABEL_FRACTION: f64 = 0.45;
 /// A search distance that includes every position on a route. The distance is a fraction of the route.
-const WHOLE_ROUTE: f64 = 1.0;
+pub(super) const WHOLE_ROUTE: f64 = 1.0;
 /// The least gap between a dot and an obstacle.
 const DOT_GAP: f64 = 0.5;
 
@@ -55,10 +55,7 @@ pub(super) fn dot_place(track: &Track, time: Time, obstacles: &[Rect]) -> Point 
     // Returns evenly spaced points on a circle around the exact position.
     let circle = |distance_in_radii: u32| {
         let bounds = Rect::square(exact, f64::from(distance_in_radii) * radius);
-        (0..PLACES).map(move |step| {
-            let direction = on_circle(f64::from(step) / f64::from(PLACES));
-            bounds.on_ring(direction, 1.0)
-        })
+        (0..PLACES).map(move |step| bounds.on_ring(on_circle(f64::from(step) / f64::from(PLACES)), 1.0))
     };
     let mut places = nearby(track, time, WHOLE_ROUTE).chain((1..=DOT_OFFSET_MAX).flat_map(circle));
     places.find(|place| Rect::square(*place, radius).is_clear_of(obstacles, DOT_GAP)).unwrap_or(exact)

@@ -7,7 +7,7 @@
 //! `RequestVote`, are of the same *kind*.
 
 use super::labeller::{CENTRED, LABELS_MAX, Labeller, Side};
-use super::nearby::dot_place;
+use super::nearby::{WHOLE_ROUTE, dot_place};
 use super::{MessageContext, Track, tokens};
 use crate::diagram::routing::ROUTE_LENGTH_MIN;
 use crate::graphics::{Item, Path};
@@ -22,8 +22,6 @@ const REPEATED_LABEL_REACH: f64 = 0.45;
 /// As a last resort, a label is placed away from its route. These are the search radii, which are tried in turn, in
 /// unscaled CSS pixels.
 const SEARCH_RADII: [f64; 2] = [260.0, 700.0];
-/// Lets [`Labeller::label_on_route`] move a label anywhere on its route.
-const WHOLE_ROUTE: f64 = 1.0;
 /// Lets [`Labeller::label_one`] use a shorter wording.
 const MAY_SHORTEN: bool = true;
 /// Makes [`Labeller::label_one`] use the full wording or none.

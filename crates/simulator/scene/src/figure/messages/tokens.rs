@@ -7,7 +7,7 @@ use super::MessageContext;
 use crate::diagram::{DrawnEntry, EntryLabel, Slots};
 use crate::figure::Drawing;
 use crate::graphics::scale::{client, font_size, height, line, space};
-use crate::graphics::{Align, Font, Ink, Item, Shape, as_length};
+use crate::graphics::{Font, Ink, Item, Shape, as_length};
 use crate::layout::Point;
 use crate::{Delivery, Fate, Message, Rect, Sign, Tone, text};
 
@@ -37,12 +37,9 @@ pub(super) struct Token {
 /// and the name of its kind if that is shorter than the label.
 pub(super) fn of(message: &Message, tone: Tone, cx: &MessageContext<'_>) -> impl Iterator<Item = Token> {
     let entries: &[DrawnEntry] = message.content.as_ref().map_or(&[], |content| &content.entries);
-    let as_entries = match &cx.diagram.routing.entries {
-        Some(slots) if !entries.is_empty() && message.delivery == Delivery::Pending => {
-            Some(entries_token(entries, slots, cx))
-        }
-        _ => None,
-    };
+    let has_entries = !entries.is_empty() && message.delivery == Delivery::Pending;
+    let slots = cx.diagram.routing.entries.as_ref().filter(|_| has_entries);
+    let as_entries = slots.map(|slots| entries_token(entries, slots, cx));
     let label = (cx.translate)(&message.label);
     let name = (cx.translate)(&message.flight.name);
     let short_label = if name.len() >= label.len() {
@@ -105,7 +102,7 @@ fn pill(message: &Message, text: &str, tone: Tone, cx: &MessageContext<'_>) -> T
     let outline = Shape::rounded(rect.expanded(-line::REGULAR / 2.0), height / 2.0)
         .stroked(ink, if is_pending { line::REGULAR } else { line::THIN });
     item.shapes.push(outline.filled(if is_filled { ink } else { Ink::Card }));
-    item.write(text.clone(), Point::default(), font, Align::Middle, if is_filled { Ink::Upon(tone) } else { ink });
+    item.write_centred(text.clone(), Point::default(), font, if is_filled { Ink::Upon(tone) } else { ink });
     token(text, vec![item], cx)
 }
 
@@ -150,7 +147,7 @@ fn entries_token(entries: &[DrawnEntry], slots: &Slots, cx: &MessageContext<'_>)
         let beside = rect(shown.len());
         let mut item =
             Item::at("more", Rect::from_top_left(beside.left(), beside.top(), Font::BOLD.width(&count), beside.height));
-        item.write(count, Point::default(), Font::BOLD, Align::Middle, Ink::Text);
+        item.write_centred(count, Point::default(), Font::BOLD, Ink::Text);
         items.push(item);
     }
     Token { is_aligned, ..token(text, items, cx) }

@@ -310,13 +310,8 @@ fn motion_along_time(message: &Message, timed: &TimedFlight, cx: &MessageContext
 fn motion_along_route(route: Route, cx: &MessageContext<'_>) -> Motion {
     // A dot stops short of the arrowhead.
     let end = (1.0 - 1.4 * cx.layout.glyph() / route.length().max(1.0)).max(0.5);
-    Motion {
-        path: Path::Curve(route),
-        arrow: Span::WHOLE,
-        travel: Span { start: START, end },
-        stop: route.fraction_before_end(CROSS_RADIUS * cx.layout.scale),
-        slowest_at: None,
-    }
+    let stop = route.fraction_before_end(CROSS_RADIUS * cx.layout.scale);
+    Motion { travel: Span { start: START, end }, stop, ..Motion::steady(Path::Curve(route)) }
 }
 
 /// Where the step is about one message between two rows, turns the other messages on that link into dots on its arrow.
@@ -344,7 +339,7 @@ fn follow_named(tracks: &mut [Track], step: &Step, cx: &MessageContext<'_>) {
 /// Returns the route of a message that no arrow of the diagram carries. If the diagram has an element for the role that
 /// sends or receives the message, such as a proposer, the route starts or ends there instead of at the card.
 fn default_route(flight: &Flight, name: &str, cx: &MessageContext<'_>) -> Option<Route> {
-    let is_client = |id| cx.layout.clients.iter().any(|(client, _)| *client == id);
+    let is_client = |id| cx.layout.is_client(id);
     let role_port = |is_involved: &dyn Fn(&Role) -> bool| {
         let (_, rect) = cx.diagram.routing.roles.iter().find(|(role, _)| is_involved(role))?;
         Some(rect.scaled(cx.diagram.scale).into())
@@ -368,11 +363,8 @@ pub(super) fn of(messages: &[Message], step: &Step, cx: &MessageContext<'_>) -> 
             cx.paused_at.is_some_and(|now| matches!(message.flight.fate, Fate::Doomed { at } if at < now))
                 && has_trail(message.flight.id)
         };
-        messages
-            .iter()
-            .filter(|message| !is_drawn(message))
-            .filter_map(|message| Track::new(message, shows_routine, step, cx))
-            .collect()
+        let undrawn = messages.iter().filter(|message| !is_drawn(message));
+        undrawn.filter_map(|message| Track::new(message, shows_routine, step, cx)).collect()
     };
     let mut tracks = create_tracks(false);
     // A user who pauses outside a walkthrough, with only routine messages in flight, wants to see what they are.

@@ -160,7 +160,7 @@ impl Partition {
     /// Returns the place of a label of `size` that covers no process and none of `texts`: on a line or beside a
     /// shaded process if possible, and otherwise in a corner.
     pub fn label_place(&self, layout: &Layout, texts: &[Rect], size: Rect) -> Option<Rect> {
-        let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.note_top);
+        let view = layout.above_note();
         let inside = view.inset(size.width / 2.0 + space::S, size.height / 2.0 + space::XXS);
         let on_lines = self.label_points();
         let corners =

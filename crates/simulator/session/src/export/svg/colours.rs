@@ -23,16 +23,10 @@ pub struct Colours {
     pub(super) ink_faint: String,
     pub(super) line: String,
     pub(super) line_strong: String,
-    tones: [ToneColours; 12],
-}
-
-/// The colours of a tone.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct ToneColours {
-    /// The colour of lines and areas.
-    pub(super) fill: String,
+    /// The colour of each tone's lines and areas.
+    fills: Vec<String>,
     /// The colour of text on such an area.
-    pub(super) on_fill: String,
+    on_fills: Vec<String>,
 }
 
 impl Colours {
@@ -40,10 +34,9 @@ impl Colours {
     ///
     /// `colour` must return SVG 1.1 colours: hexadecimal or `rgb(…)`.
     pub fn read(colour: &dyn Fn(&str) -> Option<String>) -> Option<Self> {
-        let shade = |name: &&str| {
-            Some(ToneColours { fill: colour(&format!("tone-{name}"))?, on_fill: colour(&format!("tone-{name}-upon"))? })
+        let tones = |suffix: &str| -> Option<Vec<String>> {
+            Tone::NAMES.iter().map(|name| colour(&format!("tone-{name}{suffix}"))).collect()
         };
-        let tones: Option<Vec<ToneColours>> = Tone::NAMES.iter().map(shade).collect();
         Some(Self {
             paper: colour("paper")?,
             panel: colour("panel")?,
@@ -53,7 +46,8 @@ impl Colours {
             ink_faint: colour("ink-faint")?,
             line: colour("line")?,
             line_strong: colour("line-strong")?,
-            tones: tones?.try_into().ok()?,
+            fills: tones("")?,
+            on_fills: tones("-upon")?,
         })
     }
 
@@ -82,18 +76,14 @@ impl Colours {
             Ink::LineStrong => &self.line_strong,
             Ink::Soft => &self.ink_soft,
             Ink::Faint => &self.ink_faint,
-            Ink::Tone(tone) => &self.tone(tone).fill,
-            Ink::Upon(tone) => &self.tone(tone).on_fill,
+            Ink::Tone(tone) => self.fill(tone),
+            Ink::Upon(tone) => &self.on_fills[tone.index()],
             _ => &self.ink,
         }
     }
 
-    pub(super) fn tone(&self, tone: Tone) -> &ToneColours {
-        &self.tones[tone.index()]
-    }
-
     /// Returns the colour in which a shape of a tone is filled.
     pub fn fill(&self, tone: Tone) -> &str {
-        &self.tone(tone).fill
+        &self.fills[tone.index()]
     }
 }

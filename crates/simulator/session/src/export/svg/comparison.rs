@@ -1,9 +1,8 @@
 //! Draws a comparison at an instant: its systems side by side, each above its results.
 
 use super::colours::Colours;
-use super::drawing::Drawing;
 use super::stage::Snapshot;
-use super::writer::{BOLD, NO_FILL, PathPoint, count, truncate};
+use super::writer::{BOLD, Drawing, NO_FILL, PathPoint, count, truncate};
 use crate::Session;
 use crate::comparison::{ComparedRun, ComparisonRun, ResultCell, ResultRow, process_name, resolve_names};
 use crate::export::wording::Wording;
@@ -91,7 +90,8 @@ fn draw_system(drawing: &mut Drawing<'_>, entry: &ComparedRun, corner: Point) {
     let name = |id| process_name(&scene, id);
     let wording = Wording { sentence: &|text| translate(&resolve_names(text, &name)), name: &name };
     let mut own = Drawing { svg: std::mem::take(&mut drawing.svg), wording: &wording, colours };
-    Snapshot::of(&**session, None).draw_within(&mut own, VIEW);
+    let snapshot = Snapshot::of(&**session, None);
+    snapshot.draw(&mut own, &snapshot.figure(VIEW.shared(), &wording), &[]);
     drawing.svg = own.svg;
     drawing.svg.close();
 }
@@ -100,14 +100,14 @@ fn draw_result(drawing: &mut Drawing<'_>, row: &ResultRow, cells: &[ResultCell],
     let colours = drawing.colours;
     drawing.svg.open("g", &[("class", &if row.is_discussed { "result discussed" } else { "result" })]);
     if row.is_discussed {
-        let tone = &colours.tone(Tone::Warning).fill;
+        let tone = &colours.fill(Tone::Warning);
         drawing.svg.rect(rect.expanded(-2.0), 6.0, &[("fill", tone), ("fill-opacity", &"0.1"), ("stroke", tone)]);
     }
     let label = drawing.translate(&row.label);
     let at = Point { x: rect.left() + GAP, y: rect.top() + 21.0 };
     drawing.svg.text(at, SMALL, &label, &[("fill", &colours.ink_soft)]);
     for (column, cell) in cells.iter().enumerate() {
-        let ink = cell.rating.as_ref().map_or(&colours.ink, |(_, tone)| &colours.tone(*tone).fill);
+        let ink = &cell.rating.as_ref().map_or(colours.ink.as_str(), |(_, tone)| colours.fill(*tone));
         let text = truncate(&cell_text(cell, drawing.wording), VIEW.width - 2.0 * GAP, LARGE);
         drawing.svg.text(Point { x: left_of(column) + GAP, y: rect.top() + 43.0 }, LARGE, &text, &[("fill", ink)]);
     }

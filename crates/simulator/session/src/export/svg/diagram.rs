@@ -1,8 +1,7 @@
 //! Writes a run's space-time diagram, which [`Plot`] lays out, as an SVG document with headings and tooltips.
 
 use super::colours::Colours;
-use super::drawing::Drawing;
-use super::writer::{Attributes, BOLD, PathPoint, Tenths, count, truncate};
+use super::writer::{Attributes, BOLD, Drawing, PathPoint, Tenths, count, truncate};
 use crate::causes::Past;
 use crate::export::wording::Wording;
 use crate::views::events::{Event, EventKind};
@@ -10,7 +9,7 @@ use crate::views::plot::{Axis, EventTexts, Filter, Label, Overlay, Part, Pen, Pl
 use crate::views::spacetime::{EventPoint, EventPointKind};
 use crate::{LiveRun, live};
 use consistory_kernel::{Edit, ProcessId, StepId, Time};
-use consistory_scene::figure::Font;
+use consistory_scene::figure::{Font, Ink};
 use consistory_scene::layout::Point;
 use consistory_scene::{Arg, Text, Tone, text};
 use std::collections::BTreeMap;
@@ -56,7 +55,7 @@ pub fn diagram(
 
     let title = (wording.sentence)(&text!("picture.diagram", time = Arg::Time(until)));
     let names: Vec<String> = processes.iter().map(|id| (wording.name)(*id)).collect();
-    let description = text!("picture.diagram-says", count = number(shown.len()), processes = names.join(", "));
+    let description = text!("picture.diagram-says", count = shown.len(), processes = names.join(", "));
     let (width, height) = plot.size();
     let size = (MARGIN + width + CAPTION_WIDTH + MARGIN, TOP + height);
     let mut drawing = Drawing::new(size, &title, &(wording.sentence)(&description), wording, colours);
@@ -86,10 +85,6 @@ pub fn labelled_events(run: &LiveRun, until: Time) -> Vec<Event> {
         }
     }
     events
-}
-
-fn number(count: usize) -> Arg {
-    Arg::Number(i64::try_from(count).unwrap_or(i64::MAX))
 }
 
 fn lay_out(
@@ -153,12 +148,12 @@ fn draw_headings(drawing: &mut Drawing<'_>, title: &str, (shown, hidden): (usize
     let paint: &Attributes<'_> = &[("fill", &colours.ink), BOLD];
     drawing.svg.text(Point { x: MARGIN, y: 26.0 }, 16.0, &truncate(title, max_width, 16.0), paint);
     let scale = if shown == 0 { "picture.no-events" } else { "picture.scale" };
-    let truncated = text!("picture.truncated", count = number(shown), hidden = number(hidden));
-    let lines = [Text::key("picture.legend"), Text::key(scale)].map(|line| (line, &colours.ink_soft));
-    let warning = (hidden > 0).then_some((truncated, &colours.tone(Tone::Warning).fill));
+    let truncated = text!("picture.truncated", count = shown, hidden);
+    let lines = [Text::key("picture.legend"), Text::key(scale)].map(|line| (line, colours.ink(Ink::Soft)));
+    let warning = (hidden > 0).then_some((truncated, colours.fill(Tone::Warning)));
     for (index, (line, fill)) in lines.into_iter().chain(warning).enumerate() {
         let line = truncate(&drawing.translate(&line), max_width, size);
-        drawing.svg.text(Point { x: MARGIN, y: 45.0 + 16.0 * count(index) }, size, &line, &[("fill", fill)]);
+        drawing.svg.text(Point { x: MARGIN, y: 45.0 + 16.0 * count(index) }, size, &line, &[("fill", &fill)]);
     }
 }
 

@@ -1,12 +1,18 @@
-//! Copies the shapes and texts of a laid out figure into an SVG document.
+//! Copies a laid out figure into an SVG document: its shapes and texts, the faces of its processes, and its messages.
+//!
+//! A *face* is the card of a node, or the symbol of a client. A *track* is a message with its path. A *mark* is a
+//! message's position at an instant. A *token* is a message's drawn label.
 
 use super::colours::Colours;
-use super::drawing::Drawing;
-use super::writer::{PathPoint, Svg, Tenths};
+use super::writer::{Attributes, Drawing, PathPoint, Svg, Tenths};
 use crate::export::wording::Wording;
+use consistory_kernel::Time;
 use consistory_scene::chart::Rendering;
 use consistory_scene::figure::schematic::Schematic;
-use consistory_scene::figure::{self, Focus, Ink, Item, Shape, Sprite, TextLine};
+use consistory_scene::figure::{
+    self, Face, Focus, Ink, Item, Layout, Mark, MessageLayer, Shape, Sprite, TextLine, Track,
+};
+use consistory_scene::{Card, Fate, Flight, Scene, Status, Tone, sort, text};
 use std::fmt::Display;
 
 /// A dummy translator, for pictures whose texts are already translated.
@@ -88,7 +94,7 @@ fn draw_item(drawing: &mut Drawing<'_>, item: &Item, is_dimmed: bool) {
 }
 
 /// Draws a shape in the coordinate system of the enclosing SVG group.
-pub(super) fn draw_shape(drawing: &mut Drawing<'_>, shape: &Shape, is_dimmed: bool) {
+fn draw_shape(drawing: &mut Drawing<'_>, shape: &Shape, is_dimmed: bool) {
     let colours = drawing.colours;
     // The factor by which dimming reduces the opacity of the shape's inside.
     let dimming = if is_dimmed { Focus::DIMMED_OPACITY } else { 1.0 };
@@ -103,21 +109,16 @@ pub(super) fn draw_shape(drawing: &mut Drawing<'_>, shape: &Shape, is_dimmed: bo
     let stroke_opacity = if shape.stroke.is_some() { shape.stroke_opacity * line_dimming } else { 1.0 };
     // Full opacity is the default, and needs no attribute.
     let attribute_value = |opacity: f64| (opacity < 1.0).then(|| format!("{opacity:.2}"));
-    let fill_opacity_value = attribute_value(fill_opacity);
-    let stroke_opacity_value = attribute_value(stroke_opacity);
+    let optional = [
+        ("fill-opacity", attribute_value(fill_opacity)),
+        ("stroke-opacity", attribute_value(stroke_opacity)),
+        ("stroke-dasharray", shape.dashes.map(str::to_owned)),
+    ];
     let mut paint: Vec<(&'static str, &dyn Display)> = vec![("fill", &fill)];
     if let Some((colour, width)) = &stroke {
         paint.extend([("stroke", colour as &dyn Display), ("stroke-width", width)]);
     }
-    if let Some(opacity) = &fill_opacity_value {
-        paint.push(("fill-opacity", opacity));
-    }
-    if let Some(opacity) = &stroke_opacity_value {
-        paint.push(("stroke-opacity", opacity));
-    }
-    if let Some(dashes) = &shape.dashes {
-        paint.push(("stroke-dasharray", dashes));
-    }
+    paint.extend(optional.iter().filter_map(|(name, value)| Some((*name, value.as_ref()? as &dyn Display))));
     drawing.svg.path(&shape.path, &paint);
 }
 
@@ -136,4 +137,99 @@ fn draw_text(drawing: &mut Drawing<'_>, line: &TextLine, ink: Ink) {
         paint.push(("transform", &rotation));
     }
     drawing.svg.text(line.baseline, line.font.size, &line.text, &paint);
+}
+
+/// Describes a node in one line: its name, role and badge.
+pub(super) fn summary(card: &Card, wording: &Wording<'_>) -> String {
+    let translate = wording.sentence;
+    let badge = translate(&card.badge);
+    // `picture.card-down` is the wording without a badge. It is named for the case of a node that is down.
+    let key = if badge.is_empty() { "picture.card-down" } else { "picture.card" };
+    let summary = text!(key, node = card.name.clone(), role = card.shown_role(), badge);
+    translate(&summary)
+}
+
+/// Draws a process, with what remains of its timer at `now`.
+pub(super) fn draw_face(drawing: &mut Drawing<'_>, face: &Face, scene: &Scene, now: Time, focus: &Focus) {
+    let card = scene.card(face.id);
+    let class = match card.map(|card| card.status) {
+        Some(Status::Up) => "card",
+        Some(Status::Crashed) => "card crashed",
+        Some(Status::Paused) => "card paused",
+        Some(Status::Absent) => "card absent",
+        None => "client",
+    };
+    let title = card.map_or_else(|| (drawing.wording.name)(face.id), |card| summary(card, drawing.wording));
+    drawing.svg.open_group(class, &title);
+    draw_layer(drawing, "face", &face.drawing, focus);
+    if let Some(mark) = face.timer
+        && let Some(card) = card
+        && let Some(timer) = &card.timer
+    {
+        let name = drawing.translate(&timer.name);
+        drawing.svg.open_group("timer", &name);
+        draw_shape(drawing, &mark.shape(timer.remaining(now)), focus.dims(face.id));
+        drawing.svg.close();
+    }
+    drawing.svg.close();
+}
+
+/// Draws each message at `now`: an arrow, and on it a label or a dot. If the layer is empty because there are too many
+/// messages, `flights` are drawn as dots.
+pub(super) fn draw_messages(
+    drawing: &mut Drawing<'_>,
+    layer: &MessageLayer,
+    flights: &[Flight],
+    layout: &Layout,
+    now: Time,
+) {
+    draw_layer(drawing, "arrows", &layer.drawing, &Focus::default());
+    let mut marks = Vec::new();
+    if layer.tracks.is_empty() {
+        MessageLayer::dots(flights, layout, |flight| flight.progress(now), &mut marks);
+    } else {
+        layer.marks(|flight| flight.progress(now), &mut marks);
+    }
+    // Dots are drawn first, so that they do not cover labels.
+    sort::by_key(&mut marks, |mark| std::cmp::Reverse(mark.is_dot));
+    for mark in marks {
+        // `mark.track` is an index into the tracks, or into `flights` if there are no tracks.
+        let track = layer.tracks.get(mark.track);
+        let flight = track.map_or_else(|| &flights[mark.track], |track| &track.message.flight);
+        let is_pending = flights.iter().any(|pending| pending.id == flight.id);
+        open_group(drawing, flight, is_pending);
+        let token = if mark.is_dot { None } else { track.and_then(|track| track.token()) };
+        match token {
+            Some(token) => {
+                drawing.svg.open("g", &[("transform", &format_args!("translate({})", PathPoint(mark.position)))]);
+                draw_layer(drawing, "label", token, &Focus::default());
+                drawing.svg.close();
+            }
+            None => draw_dot(drawing, mark, track.map_or(flight.tone, Track::tone), flight.filled, layout.scale),
+        }
+        drawing.svg.close();
+    }
+}
+
+/// Opens the SVG group of a message. The tooltip names the message, its sender and its receiver.
+fn open_group(drawing: &mut Drawing<'_>, flight: &Flight, is_pending: bool) {
+    let class = match flight.fate {
+        // A message that has arrived or been lost leaves only a trail.
+        _ if !is_pending => "trail",
+        Fate::Travelling => "flight",
+        Fate::Held { .. } => "flight held",
+        Fate::Doomed { .. } => "flight dying",
+    };
+    let title = text!("picture.message", name = flight.name.clone(), from = flight.from, to = flight.to);
+    let title = drawing.translate(&title);
+    drawing.svg.open_group(class, &title);
+}
+
+fn draw_dot(drawing: &mut Drawing<'_>, mark: Mark, tone: Tone, is_filled: bool, scale: f64) {
+    let colours = drawing.colours;
+    let stroke = colours.fill(tone);
+    let fill = if is_filled { stroke } else { &colours.card };
+    let outline = Mark::DOT_OUTLINE * scale;
+    let paint: &Attributes<'_> = &[("fill", &fill), ("stroke", &stroke), ("stroke-width", &Tenths(outline))];
+    drawing.svg.circle(mark.position, (mark.rect.width - outline) / 2.0, paint);
 }

@@ -3,24 +3,18 @@
 //! A document is a pure function of its data, translations and colours, so the page and the command line produce the
 //! same output. It has no scripts or external references. [`embed_font`] prepares it for use outside the page.
 
-mod animation;
-mod card;
 mod colours;
 mod comparison;
 mod diagram;
-mod drawing;
 mod figure;
-mod font;
-mod messages;
 mod slides;
 mod stage;
 mod writer;
 
-pub use animation::Animation;
 pub use colours::{Colours, Theme};
 pub use comparison::comparison;
 pub use diagram::{diagram, labelled_events};
 pub use figure::{chart, inline_schematic, schematic};
-pub use font::embed_font;
-pub use slides::Slides;
+pub use slides::{Animation, Slides};
 pub use stage::{Snapshot, stage};
+pub use writer::embed_font;

@@ -3,15 +3,14 @@
 //! A slide shows either one step, or one frame of an animation.
 
 use super::colours::Colours;
-use super::drawing::Drawing;
 use super::stage::Snapshot;
-use super::writer::{ALIGN_END, Tenths, count};
+use super::writer::{ALIGN_END, Drawing, Tenths, count};
 use crate::export::wording::Wording;
 use crate::{ErrorMessage, SessionError};
 use crate::{Session, WalkthroughLine};
 use consistory_kernel::{ProcessId, Time};
 use consistory_scene::diagram::Arrangement;
-use consistory_scene::figure::{Figure, Font, Ink, Link, Sprite, Viewport};
+use consistory_scene::figure::{Figure, Font, Ink, Link, Sprite, Transition, Viewport};
 use consistory_scene::layout::Point;
 use consistory_scene::{Arg, Tone, text};
 
@@ -35,8 +34,8 @@ const FOOTER_BASELINE: f64 = 14.0;
 const FILE_DIGITS_MIN: usize = 2;
 
 /// One picture, laid out.
-pub(super) struct Slide {
-    pub(super) figure: Figure,
+struct Slide {
+    figure: Figure,
     snapshot: Snapshot,
     now: Time,
     /// The index of the walkthrough step that is its caption.
@@ -139,7 +138,7 @@ impl<'a> Slides<'a> {
 
     /// Returns the index of the latest step up to the cursor. Returns `None` before the first step, and once the user
     /// has interrupted the narration.
-    pub(super) fn index_at(&self, session: &dyn Session) -> Option<usize> {
+    fn index_at(&self, session: &dyn Session) -> Option<usize> {
         if self.is_narrated && session.current_step().is_none() {
             return None;
         }
@@ -147,7 +146,7 @@ impl<'a> Slides<'a> {
         steps_so_far.checked_sub(1)
     }
 
-    pub(super) fn lay_out(&self, session: &dyn Session, index: Option<usize>) -> Slide {
+    fn lay_out(&self, session: &dyn Session, index: Option<usize>) -> Slide {
         let index = index.filter(|index| *index < self.steps.len());
         let now = session.now();
         let mut snapshot =
@@ -173,7 +172,7 @@ impl<'a> Slides<'a> {
         f64::from(Self::HEIGHT) - self.caption_height - PADDING
     }
 
-    pub(super) fn draw(&self, slide: &Slide, sprites: &[Sprite<'_>]) -> String {
+    fn draw(&self, slide: &Slide, sprites: &[Sprite<'_>]) -> String {
         let Slide { figure, snapshot, .. } = slide;
         let width = self.width;
         let sentence = slide.index.map(|index| (self.wording.sentence)(&self.steps[index].text)).unwrap_or_default();
@@ -219,10 +218,7 @@ impl<'a> Slides<'a> {
     /// Draws the step's number, the time and the run's title along the bottom of the picture.
     fn draw_footer(&self, drawing: &mut Drawing<'_>, slide: &Slide) {
         let width = self.width;
-        let number = |value: usize| Arg::Number(i64::try_from(value).unwrap_or(i64::MAX));
-        let step = slide
-            .index
-            .map(|index| text!("picture.step", number = number(index + 1), count = number(self.steps.len())));
+        let step = slide.index.map(|index| text!("picture.step", number = index + 1, count = self.steps.len()));
         let time = text!("picture.time", time = Arg::Time(slide.now));
         let step_and_time = step.iter().chain([&time]).map(self.wording.sentence).collect::<Vec<_>>().join(" · ");
         // The title leaves a margin at each end of the footer, and a gap of two margins after the time.
@@ -237,4 +233,40 @@ impl<'a> Slides<'a> {
 /// Breaks a step's sentence into the lines of a picture of this width.
 fn wrap(sentence: &str, width: f64) -> Vec<String> {
     SENTENCE_FONT.wrap(&SENTENCE_FONT.truncate(sentence, SENTENCE_WIDTH_MAX), width - 2.0 * MARGIN)
+}
+
+/// The frames of an animation. Each frame is drawn like a slide, with the same size and caption.
+pub struct Animation<'a> {
+    slides: &'a Slides<'a>,
+    previous: Option<Figure>,
+    /// The transitions that are under way, each with the phase that the next frame will show. A phase runs from 0 to 1.
+    transitions: Vec<(Transition, f64)>,
+}
+
+impl<'a> Animation<'a> {
+    /// Starts an animation.
+    pub fn new(slides: &'a Slides<'a>) -> Self {
+        Self { slides, previous: None, transitions: Vec::new() }
+    }
+
+    /// Renders the run at its cursor as the next frame, which is shown for `duration_ms` of real time. If the frame
+    /// lasts at least as long as a transition, it shows all transitions as finished.
+    pub fn frame(&mut self, session: &dyn Session, duration_ms: f64) -> String {
+        let slide = self.slides.lay_out(session, self.slides.index_at(session));
+        let phase_increment = duration_ms / Transition::DURATION_MS;
+        if phase_increment >= 1.0 {
+            self.transitions.clear();
+        } else if let Some(previous) = &self.previous {
+            self.transitions.push((Transition::between(previous, &slide.figure), 0.0));
+        }
+        let sprites: Vec<Sprite<'_>> =
+            self.transitions.iter().flat_map(|(transition, phase)| transition.sprites(*phase)).collect();
+        let picture = self.slides.draw(&slide, &sprites);
+        self.transitions.retain_mut(|(_, phase)| {
+            *phase += phase_increment;
+            *phase < 1.0
+        });
+        self.previous = Some(slide.figure);
+        picture
+    }
 }

@@ -2,12 +2,9 @@
 //!
 //! A picture may have a warning about disabled rules at the top, and the run's time in a footer.
 
-use super::card::{draw_face, summary};
 use super::colours::Colours;
-use super::drawing::Drawing;
-use super::figure::{draw_layer, draw_sprite};
-use super::messages::draw_messages;
-use super::writer::{MIDDLE, Svg, count, truncate, width};
+use super::figure::{draw_face, draw_layer, draw_messages, draw_sprite, summary};
+use super::writer::{Drawing, MIDDLE, Svg, count, truncate};
 use crate::causes::violation_figure;
 use crate::export::wording::Wording;
 use crate::narration::Present;
@@ -37,8 +34,7 @@ const FOOTER_BASELINE: f64 = 20.0;
 /// and the next event. The protocol's diagram is left out; use [`Snapshot`] to include it.
 pub fn stage(scene: &Scene, now: Time, wording: &Wording<'_>, colours: &Colours) -> String {
     // A scene does not say which rules are disabled, so the warning gives only their number.
-    let count = Arg::Number(i64::try_from(scene.rules_off).unwrap_or(i64::MAX));
-    let rules_off = (scene.rules_off > 0).then(|| text!("stage.rules-off", count));
+    let rules_off = (scene.rules_off > 0).then(|| text!("stage.rules-off", count = scene.rules_off));
     let messages = scene.flights.iter().cloned().map(Message::new).collect();
     let scene = Rc::new(scene.clone());
     let snapshot = Snapshot {
@@ -189,8 +185,7 @@ impl Snapshot {
     pub fn description(&self, figure: &Figure, wording: &Wording<'_>) -> String {
         let mut lines: Vec<String> = self.scene.cards.iter().map(|card| summary(card, wording)).collect();
         lines.extend(figure.drawing.description.iter().cloned());
-        let flights = Arg::Number(i64::try_from(self.scene.flights.len()).unwrap_or(i64::MAX));
-        lines.push((wording.sentence)(&text!("picture.flights", count = flights)));
+        lines.push((wording.sentence)(&text!("picture.flights", count = self.scene.flights.len())));
         lines.extend(Message::describe_all(&self.messages).iter().map(wording.sentence));
         lines.extend(self.rules_off.as_ref().map(wording.sentence));
         lines.join("; ")
@@ -209,21 +204,8 @@ impl Snapshot {
 
     /// Lays out the messages over the snapshot's figure, as the page does while it is paused.
     pub fn messages(&self, figure: &Figure, wording: &Wording<'_>) -> MessageLayer {
-        self.messages_around(&Partition::new(&figure.layout, &self.scene.groups), None, figure, wording)
-    }
-
-    /// Lays out the messages around a partition's lines, and around its `label` if it has one.
-    fn messages_around(
-        &self,
-        partition: &Partition,
-        label: Option<Rect>,
-        figure: &Figure,
-        wording: &Wording<'_>,
-    ) -> MessageLayer {
-        let step = self.step(wording);
-        let mut cx = self.message_context(partition, &step, figure, wording);
-        cx.overlay = label;
-        MessageLayer::new(&self.messages, &cx)
+        let partition = Partition::new(&figure.layout, &self.scene.groups);
+        MessageLayer::new(&self.messages, &self.message_context(&partition, &self.step(wording), figure, wording))
     }
 
     fn message_context<'a>(
@@ -259,12 +241,8 @@ impl Snapshot {
             drawing.svg.text(baseline, CAPTION_FONT.size, line, &[("fill", &colours.ink)]);
         }
         let time = drawing.translate(&text!("picture.time", time = Arg::Time(self.now)));
-        drawing.svg.text(
-            Point { x: MARGIN, y: footer_top + FOOTER_BASELINE },
-            FONT_SIZE,
-            &time,
-            &[("fill", &colours.ink_soft)],
-        );
+        let baseline = Point { x: MARGIN, y: footer_top + FOOTER_BASELINE };
+        drawing.svg.text(baseline, FONT_SIZE, &time, &[("fill", &colours.ink_soft)]);
         drawing.svg.finish()
     }
 
@@ -275,12 +253,6 @@ impl Snapshot {
         let mut drawing = Drawing { svg: Svg::decorative(figure.layout.width, figure.layout.height), wording, colours };
         snapshot.draw(&mut drawing, &figure, &[]);
         drawing.svg.finish()
-    }
-
-    /// Draws the snapshot into a part of another picture, and leaves out the diagram if it does not fit the viewport.
-    pub(super) fn draw_within(&self, drawing: &mut Drawing<'_>, viewport: Viewport) {
-        let figure = self.figure(viewport.shared(), drawing.wording);
-        self.draw(drawing, &figure, &[]);
     }
 
     /// Adds the snapshot's figure to a document, with the sprites of its transitions.
@@ -301,18 +273,17 @@ impl Snapshot {
         for (number, sprite) in sprites.iter().enumerate() {
             draw_sprite(drawing, *sprite, number);
         }
+        let step = self.step(drawing.wording);
+        let mut cx = self.message_context(&partition, &step, figure, drawing.wording);
         let mut partition_label = figure::Drawing::default();
         if !scene.groups.is_empty() {
             let word = drawing.translate(&partition.shaded_names(scene).unwrap_or(Text::key("picture.partition")));
-            let step = self.step(drawing.wording);
-            let cx = self.message_context(&partition, &step, figure, drawing.wording);
             // In an animation, the label stays in place.
             let obstacles = if self.is_moving { Vec::new() } else { MessageLayer::obstacles(&self.messages, &cx) };
             partition_label = figure::Drawing::of_partition_label_avoiding(&word, &partition, figure, &obstacles);
         }
-        let label_box = partition_label.items.first().map(|item| item.bounds.scaled(partition_label.scale));
-        let messages = self.messages_around(&partition, label_box, figure, drawing.wording);
-        draw_messages(drawing, &messages, &scene.flights, layout, self.now);
+        cx.overlay = partition_label.items.first().map(|item| item.bounds.scaled(partition_label.scale));
+        draw_messages(drawing, &MessageLayer::new(&self.messages, &cx), &scene.flights, layout, self.now);
         draw_layer(drawing, "wall-label", &partition_label, focus);
     }
 }
@@ -327,9 +298,9 @@ fn draw_rules_off(drawing: &mut Drawing<'_>, warning: Option<&Text>, layout: &La
     // The text leaves room for the picture's left and right margins. A third `MARGIN` is enough for the box's padding.
     let text_width_max = layout.width - 3.0 * MARGIN;
     let caption = truncate(&drawing.translate(warning), text_width_max, FONT_SIZE);
-    let box_width = width(&caption, FONT_SIZE) + 2.0 * PADDING;
+    let box_width = Font::sized(FONT_SIZE).width(&caption) + 2.0 * PADDING;
     let colours = drawing.colours;
-    let bad = &colours.tone(Tone::Bad).fill;
+    let bad = &colours.fill(Tone::Bad);
     let pill = Rect::from_top_left(layout.width - MARGIN - box_width, TOP, box_width, HEIGHT);
     drawing.svg.open("g", &[("class", &"rules-off")]);
     drawing.svg.rect(pill, HEIGHT / 2.0, &[("fill", &colours.card), ("stroke", bad)]);

@@ -1,9 +1,11 @@
-//! An SVG writer, with the shapes and text measurements that the pictures share.
+//! An SVG writer, with the shapes, the font and the text measurements that the pictures share.
 
-use crate::export::wording::printable;
-use consistory_scene::Rect;
+use super::colours::Colours;
+use crate::export::wording::{Wording, printable};
+use base64ct::{Base64, Encoding};
 use consistory_scene::figure::Font;
 use consistory_scene::layout::Point;
+use consistory_scene::{Rect, Text};
 use std::fmt::{self, Display, Write};
 use std::ops::Range;
 
@@ -21,6 +23,32 @@ pub(super) const NO_FILL: (&str, &dyn Display) = ("fill", &"none");
 
 /// Attributes of a tag.
 pub(super) type Attributes<'a> = [(&'static str, &'a dyn Display)];
+
+/// An SVG document under construction, with its translations and colours.
+pub(super) struct Drawing<'a> {
+    pub(super) svg: Svg,
+    pub(super) wording: &'a Wording<'a>,
+    pub(super) colours: &'a Colours,
+}
+
+impl<'a> Drawing<'a> {
+    /// Starts a picture with the given width and height, and an accessible title and description.
+    pub(super) fn new(
+        size: (f64, f64),
+        title: &str,
+        description: &str,
+        wording: &'a Wording<'a>,
+        colours: &'a Colours,
+    ) -> Self {
+        let mut svg = Svg::new(size.0, size.1, title, description);
+        svg.rect(Rect::from_top_left(0.0, 0.0, size.0, size.1), 0.0, &[("fill", &colours.paper)]);
+        Self { svg, wording, colours }
+    }
+
+    pub(super) fn translate(&self, text: &Text) -> String {
+        (self.wording.sentence)(text)
+    }
+}
 
 /// An SVG document under construction. It escapes all content and closes all open elements.
 #[derive(Default)]
@@ -121,10 +149,8 @@ impl Svg {
         fill: &str,
         spans: &[(Range<usize>, &str)],
     ) {
-        self.begin(
-            "text",
-            &[("x", &Tenths(position.x)), ("y", &Tenths(position.y)), ("font-size", &Tenths(size)), ("fill", &fill)],
-        );
+        self.begin("text", &[("x", &Tenths(position.x)), ("y", &Tenths(position.y)), ("font-size", &Tenths(size))]);
+        self.attributes(&[("fill", &fill)]);
         self.output.push('>');
         let mut copied = 0;
         for (range, colour) in spans {
@@ -194,6 +220,23 @@ impl Svg {
     }
 }
 
+/// Returns an SVG document with the bundled font embedded. The texts were measured in this font. Embedding adds 24 KB.
+///
+/// Embed the font if the document is saved or shown as an image. Do not embed it if the document becomes part of the
+/// page: the page already has the font, and a strict content security policy would reject the added `<style>` element.
+pub fn embed_font(document: &str) -> String {
+    let Some((content, rest)) = document.rsplit_once("</svg>") else { return document.to_owned() };
+    let file = Base64::encode_string(Font::WOFF2);
+    // Without `geometricPrecision`, some systems round the width of each character to whole pixels.
+    format!(
+        "{content}<style>\n\
+         /* Inter: copyright The Inter Project Authors, SIL Open Font License 1.1 */\n\
+         @font-face {{ font-family: Inter; font-weight: 400 600; font-display: swap; src: url(data:font/woff2;base64,{file}) }}\n\
+         text {{ text-rendering: geometricPrecision }}\n\
+         </style>\n</svg>{rest}"
+    )
+}
+
 /// A writer that escapes text for XML.
 struct Escaped<'t>(&'t mut String);
 
@@ -238,11 +281,6 @@ impl Display for PathPoint {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(out, "{} {}", Tenths(self.0.x), Tenths(self.0.y))
     }
-}
-
-/// Returns the width of a text at a font size.
-pub(super) fn width(text: &str, size: f64) -> f64 {
-    Font::sized(size).width(text)
 }
 
 /// Truncates a text with an ellipsis so that it fits `max_width`.

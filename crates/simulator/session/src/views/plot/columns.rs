@@ -26,9 +26,7 @@ impl Header {
     /// Arranges names, each given with the x coordinate of its column, in a view of `width`: on one line, or else
     /// alternating between two, or else rotated.
     pub(super) fn new(names: &[(f64, String)], width: f64) -> Self {
-        let mut large = Font::sized(LINE);
-        large.is_bold = true;
-        [(large, 1), (Font::REGULAR, 1), (Font::REGULAR, 2)]
+        [(Font::bold(LINE), 1), (Font::REGULAR, 1), (Font::REGULAR, 2)]
             .into_iter()
             .find_map(|(font, lines)| Self::horizontal(names, width, font, lines))
             .unwrap_or_else(|| Self::rotated(names, width))

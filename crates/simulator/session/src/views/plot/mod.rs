@@ -176,11 +176,10 @@ impl Plot {
         self.header = Header::new(&names.collect::<Vec<_>>(), size.0);
     }
 
-    /// Makes the viewport as tall as all events need, and returns its height.
-    pub(crate) fn fit_height(&mut self) -> f64 {
+    /// Makes the viewport as tall as all events need.
+    pub(crate) fn fit_height(&mut self) {
         self.top = 0.0;
         self.size.1 = self.y(self.end()) + self.text_rooms.last().map_or(0.0, |[_, below]| *below) + 3.0 * TOP_MARGIN;
-        self.size.1
     }
 
     /// Replaces the events from index `from` onward with `new`.

@@ -132,10 +132,8 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
         sizes.extend([FEW_WIDE, FEW_NARROW]);
         sort::by(&mut sizes, |one, other| other.width.total_cmp(&one.width));
     }
-    let Some(ring) = sizes.into_iter().find_map(|size| Ring::with_card_size(logs, canvas.sizing.scene, area, size))
-    else {
-        return false;
-    };
+    let fitting = sizes.into_iter().find_map(|size| Ring::with_card_size(logs, canvas.sizing.scene, area, size));
+    let Some(ring) = fitting else { return false };
     let free_width = pills::paint(canvas, logs, &ring.sides.neutral, ring.neutral_band, ring.pill_height, None);
     logs.paint_status(canvas, ring.status_line(area, free_width));
     if ring.sides.is_divided() {
@@ -170,10 +168,8 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
 /// Returns the part of an area that the ring uses.
 fn within_margin(logs: &Logs, area: Rect) -> Rect {
     if logs.logs.len() <= FEW_MAX && area.width >= breakpoint::FULL {
-        return Rect {
-            width: breakpoint::FULL,
-            ..area.with_top(area.top() + space::S).with_bottom(area.bottom() - space::XL)
-        };
+        let shortened = area.with_top(area.top() + space::S).with_bottom(area.bottom() - space::XL);
+        return Rect { width: breakpoint::FULL, ..shortened };
     }
     let margin = if area.width >= breakpoint::FULL { space::XXL } else { space::XS };
     area.inset(margin, margin / 2.0)
@@ -243,12 +239,8 @@ impl<'a> Ring<'a> {
         let has_status_line =
             logs.status.is_some() && (!has_room_beside_pills || sides.is_divided() || has_nodes_without_log);
         let top = area.top() + if has_status_line { TEXT_LINE_HEIGHT } else { 0.0 };
-        let neutral_band = Rect::from_top_left(
-            area.left(),
-            top,
-            area.width,
-            pills::height(sides.neutral.len(), area.width, pill_height),
-        );
+        let band_height = pills::height(sides.neutral.len(), area.width, pill_height);
+        let neutral_band = Rect::from_top_left(area.left(), top, area.width, band_height);
         // A ring with an odd number of cards has one card at its top, and may have room for pills in the corner beside
         // it.
         let corner_width = area.width / 2.0 - size.width;
@@ -445,6 +437,5 @@ fn spread(count: usize, area: Rect, size: Size, outline: Outline) -> Option<Vec<
         Rect { centre: Point { x, y }, width: size.width, height: size.height }
     };
     let cards: Vec<Rect> = points.iter().map(card).collect();
-    let is_apart = |(index, card): (usize, &Rect)| card.is_clear_of(&cards[..index], size.gap);
-    cards.iter().enumerate().all(is_apart).then_some(cards)
+    Rect::are_apart(&cards, size.gap).then_some(cards)
 }

@@ -83,20 +83,13 @@ impl Rows<'_> {
             let indent = if goes_down { depth / 3.0 } else { space::XXS };
             let margin_x = margin_left + indent;
             let corner = Point { x: margin_x, ..end };
-            let mut item =
-                Item::new(&format!("chain/{}/{}", link[0].0, link[1].0), Rect::around_points(&[start, corner]));
             let shaft_end = Point { x: end.x - space::S, ..end };
-            item.shapes.push(Shape::line(
-                &[start, Point { x: margin_x, ..start }, corner, shaft_end],
-                Ink::Soft,
-                line::THICK,
-            ));
-            item.shapes.push(
-                Shape::arrowhead(corner, end, if self.is_wide { space::XL } else { symbol::ARROWHEAD })
-                    .filled(Ink::Soft),
-            );
-            canvas.add(Layer::Lines, item);
-            canvas.describe(format!("{} → {}", canvas.name_of(&link[0].into()), canvas.name_of(&link[1].into())));
+            let shaft =
+                Shape::line(&[start, Point { x: margin_x, ..start }, corner, shaft_end], Ink::Soft, line::THICK);
+            let head = Shape::arrowhead(corner, end, if self.is_wide { space::XL } else { symbol::ARROWHEAD });
+            let item = Item::around(&format!("chain/{}/{}", link[0].0, link[1].0), &[start, corner]);
+            canvas.add(Layer::Lines, item.with(shaft).with(head.filled(Ink::Soft)));
+            canvas.describe(format!("{} → {}", canvas.name(link[0]), canvas.name(link[1])));
         }
     }
 }
@@ -132,8 +125,7 @@ fn paint_countdown(canvas: &mut Canvas<'_>, log: &Log, fact: &Remark, filled_fra
     let [line, bar] = area.centred().with_left(text_left(area)).lines([height::TEXT + space::XXS, thickness]);
     let (text, font) = fact.fitted(canvas, Font::BOLD, line.width);
     item.write_from_left(text, line, font, fact.ink());
-    item.shapes.push(Shape::rounded(bar, thickness / 2.0).filled(Ink::Line));
-    item.shapes
-        .push(Shape::rounded(bar.left_part(filled_fraction * bar.width), thickness / 2.0).filled(Ink::Tone(fact.tone)));
-    canvas.add_to_face(log.id, item);
+    let track = Shape::rounded(bar, thickness / 2.0).filled(Ink::Line);
+    let filled = Shape::rounded(bar.left_part(filled_fraction * bar.width), thickness / 2.0);
+    canvas.add_to_face(log.id, item.with(track).with(filled.filled(Ink::Tone(fact.tone))));
 }

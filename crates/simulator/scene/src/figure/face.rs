@@ -1,11 +1,13 @@
-//! Draws the usual content of a node's card, which is used unless the diagram draws on the card itself. The card shows
-//! the node's name, role and badge, and whatever else its [`Variant`] has room for.
+//! [`Face`]: what is drawn on a node's card or on a client. The page and exported pictures both draw the same face.
+//!
+//! Unless the diagram draws on a card itself, the card shows the node's name, role and badge, and whatever else its
+//! [`Variant`] has room for.
 //!
 //! The *strip* is the row of cells that shows the end of the node's log.
 //!
 //! The *badge* is a short text such as the node's term. A *frame* is a larger box that a diagram draws around a card.
 
-use super::Face;
+use super::Drawing;
 use crate::figure::heading::TIMER_ROOM;
 use crate::figure::{BadgePlace, CardContent, CardHeading, StripContent};
 use crate::graphics::card_parts::{background, border, cross, fault_tags, fault_tags_start};
@@ -14,25 +16,52 @@ use crate::graphics::variant::Metrics;
 use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Variant, as_length};
 use crate::layout::Point;
 use crate::{Card, Cell, Gauge, QuorumProgress, Rect, Status, Text, Tone};
+use consistory_kernel::ProcessId;
 
 /// The distance between two dots of a quorum.
 const DOT_PITCH: f64 = 11.0;
 /// The least space between the strip and the bottom of the card.
 const MARGIN_MIN: f64 = 1.0;
+/// The greatest quorum that is drawn as dots.
+const DOTS_MAX: u16 = 9;
+
+/// The picture of one process.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Face {
+    /// The process.
+    pub id: ProcessId,
+    /// The border and the content. Within each item, the shapes' coordinates are relative to the item's origin.
+    pub drawing: Drawing,
+    /// Where the remaining time of [`Card::timer`] is drawn.
+    pub timer: Option<TimerMark>,
+}
+
+impl Face {
+    /// Draws a single card that is not part of a figure. `rect` is in unscaled CSS pixels.
+    pub fn of_card(card: &Card, rect: Rect, variant: Variant, translate: &dyn Fn(&Text) -> String) -> Self {
+        let scale = 1.0;
+        Boxed { card, rect, outline: rect, variant, mark: None }.face(scale, translate)
+    }
+
+    pub(super) fn new(id: ProcessId, items: Vec<Item>, timer: Option<TimerMark>, scale: f64) -> Self {
+        let timer = timer.map(|timer| TimerMark { rect: timer.rect.scaled(scale), ..timer });
+        Self { id, drawing: Drawing { items, scale, ..Drawing::default() }, timer }
+    }
+}
 
 /// A node's card together with its box, in unscaled CSS pixels.
-pub(in crate::figure) struct Boxed<'a> {
-    pub(in crate::figure) card: &'a Card,
-    pub(in crate::figure) rect: Rect,
+pub(super) struct Boxed<'a> {
+    pub(super) card: &'a Card,
+    pub(super) rect: Rect,
     /// The box of the card's border. If a frame extends the card, this box includes the frame.
-    pub(in crate::figure) outline: Rect,
-    pub(in crate::figure) variant: Variant,
+    pub(super) outline: Rect,
+    pub(super) variant: Variant,
     /// The colour of the border if a violated property marks the node.
-    pub(in crate::figure) mark: Option<Tone>,
+    pub(super) mark: Option<Tone>,
 }
 
 impl Boxed<'_> {
-    pub(in crate::figure) fn face(&self, scale: f64, translate: &dyn Fn(&Text) -> String) -> Face {
+    pub(super) fn face(&self, scale: f64, translate: &dyn Fn(&Text) -> String) -> Face {
         let content = CardContent::new(self.card, self.variant, self.rect.width, translate);
         let mut item = Item::at("card", self.rect);
         let outline = self.outline.translated(Point { x: -self.rect.centre.x, y: -self.rect.centre.y });
@@ -145,7 +174,7 @@ impl Boxed<'_> {
         let count = (strip.hidden > 0).then(|| format!("+{}", strip.hidden));
         if has_room_for_text && let Some(text) = count.or_else(|| strip.placeholder.as_ref().map(translate)) {
             let mut item = Item::at("earlier", Rect::from_top_left(left, top, Font::REGULAR.width(&text), height));
-            item.write(text, Point::default(), Font::REGULAR, Align::Middle, Ink::Faint);
+            item.write_centred(text, Point::default(), Font::REGULAR, Ink::Faint);
             left = item.bounds.right() + gap;
             items.push(item);
         }
@@ -165,7 +194,7 @@ impl Boxed<'_> {
         item.shapes.push(if cell.committed { shape.filled(Ink::Tone(tone)) } else { shape.tinted(tone).dashed() });
         if rect.height >= Font::BOLD.size {
             let ink = if cell.committed { Ink::Upon(tone) } else { Ink::Text };
-            item.write(cell.label.clone(), Point::default(), Font::BOLD, Align::Middle, ink);
+            item.write_centred(cell.label.clone(), Point::default(), Font::BOLD, ink);
         }
         item
     }
@@ -194,7 +223,7 @@ impl Boxed<'_> {
     /// the x coordinate at which they start.
     fn dots(&self, item: &mut Item, dots: QuorumProgress, end: Point) -> f64 {
         let ink = Ink::Tone(self.card.running_tone());
-        if dots.quorum > QuorumProgress::DOTS_MAX {
+        if dots.quorum > DOTS_MAX {
             let count = format!("{}/{}", dots.have, dots.quorum);
             let start = end.x - Font::BOLD.width(&count);
             item.write(count, end, Font::BOLD, Align::End, ink);
@@ -203,11 +232,8 @@ impl Boxed<'_> {
         let start = end.x - f64::from(dots.quorum) * DOT_PITCH;
         for seat in 0..dots.quorum {
             let centre = Point { x: start + (f64::from(seat) + 0.5) * DOT_PITCH, ..end };
-            item.shapes.push(
-                Shape::circle(centre, symbol::DOT)
-                    .filled(if seat < dots.have { ink } else { Ink::Card })
-                    .stroked(ink, line::THIN),
-            );
+            let fill = if seat < dots.have { ink } else { Ink::Card };
+            item.shapes.push(Shape::circle(centre, symbol::DOT).filled(fill).stroked(ink, line::THIN));
         }
         start
     }

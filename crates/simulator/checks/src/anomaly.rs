@@ -65,6 +65,13 @@ pub enum TransactionId {
     Aborted(usize),
 }
 
+impl TransactionId {
+    /// Returns the index of a committed transaction.
+    pub(crate) fn committed(self) -> Option<usize> {
+        if let Self::Committed(index) = self { Some(index) } else { None }
+    }
+}
+
 /// The evidence for a [`Step`] from a first to a second transaction. Nil stands for a key that was never written.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Evidence {
@@ -201,19 +208,9 @@ impl Anomaly {
     /// Returns the transactions involved, without duplicates: those of the steps in order, then those whose reads
     /// reveal the order of their writes.
     pub fn transactions(&self) -> Vec<TransactionId> {
-        let order_readers = self.steps.iter().filter_map(|step| match &step.tie {
-            Evidence::Overwrote { told_by, .. } => *told_by,
-            Evidence::Supposed { .. }
-            | Evidence::Read { .. }
-            | Evidence::Missed { .. }
-            | Evidence::HadEnded
-            | Evidence::BothReplaced { .. }
-            | Evidence::Diverged { .. }
-            | Evidence::Reordered { .. }
-            | Evidence::Expected { .. }
-            | Evidence::Unexplained { .. }
-            | Evidence::Repeated { .. } => None,
-        });
+        let order_reader =
+            |step: &Step| if let Evidence::Overwrote { told_by, .. } = step.tie { told_by } else { None };
+        let order_readers = self.steps.iter().filter_map(order_reader);
         let mut transactions: Vec<TransactionId> = Vec::new();
         for txn_id in self.steps.iter().flat_map(|step| [step.from, step.to]).chain(order_readers) {
             if !transactions.contains(&txn_id) {

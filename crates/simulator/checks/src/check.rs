@@ -1,6 +1,6 @@
 //! The entry points: chooses the algorithm that checks a history against a model.
 
-use crate::fast::{FastVerdict, check_fast};
+use crate::fast::check_fast;
 use crate::search::models::{causal, sessions, ties, total};
 use crate::{Budget, Case, Model, Object, Reason, Verdict, Witness, dependencies, eventual};
 
@@ -57,9 +57,9 @@ fn dispatch(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Verdict {
         }
     }
     match (budget.fast_path)(case, model, &mut budget.with_steps(u64::MAX)) {
-        Some(FastVerdict::Valid(order)) if order.is_empty() => Verdict::Valid { witness: Vec::new() },
-        Some(FastVerdict::Valid(order)) => Verdict::Valid { witness: vec![Witness { process: None, order }] },
-        Some(FastVerdict::Invalid(indices)) => Verdict::Invalid { conflict: minimize(case, model, indices, budget) },
+        Some(Ok(order)) if order.is_empty() => Verdict::Valid { witness: Vec::new() },
+        Some(Ok(order)) => Verdict::Valid { witness: vec![Witness { process: None, order }] },
+        Some(Err(indices)) => Verdict::Invalid { conflict: minimize(case, model, indices, budget) },
         None if is_small || !Model::ALL.contains(&model) || matches!(model, Model::Linearizable | Model::Eventual) => {
             check_by_search(case, model, budget)
         }
@@ -86,7 +86,7 @@ fn dispatch(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Verdict {
 
 /// Returns whether the fast path agrees with `verdict`, or either of them is undecided.
 fn fast_path_agrees(case: Case<'_>, model: Model, verdict: &Verdict) -> bool {
-    let holds = check_fast(case, model, &mut Budget::default()).map(|fast| matches!(fast, FastVerdict::Valid(_)));
+    let holds = check_fast(case, model, &mut Budget::default()).map(|fast| fast.is_ok());
     holds.is_none() || verdict.is_valid().is_none() || holds == verdict.is_valid()
 }
 

@@ -39,11 +39,8 @@ impl ConsistencyModel {
 
     /// Returns the models that have a search of their own.
     fn searchable() -> impl Iterator<Item = Self> {
-        Model::ALL
-            .into_iter()
-            .chain(Model::TRANSACTIONAL)
-            .map(Self::Basic)
-            .chain([Self::StrongSessionSerializable, Self::StrongSessionSnapshotIsolation])
+        let basic = Model::ALL.into_iter().chain(Model::TRANSACTIONAL).map(Self::Basic);
+        basic.chain([Self::StrongSessionSerializable, Self::StrongSessionSnapshotIsolation])
     }
 
     /// Returns the models that apply to an object type.
@@ -104,10 +101,8 @@ impl ConsistencyModel {
         {
             return found.map(|(anomaly, _)| anomaly).into_iter().collect();
         }
-        self.reduced(case, |case, model| crate::anomalies_within(case, model, verdict, budget))
-            .into_iter()
-            .map(sessions::explain)
-            .collect()
+        let found = self.reduced(case, |case, model| crate::anomalies_within(case, model, verdict, budget));
+        found.into_iter().map(sessions::explain).collect()
     }
 
     /// Finds the first result that cannot be explained, like [`first_unexplained`](crate::first_unexplained). For a
@@ -151,8 +146,7 @@ fn further_verdict(isolation: Isolation, case: Case<'_>, budget: &mut Budget<'_>
     let reason = match any_violation(case, isolation, budget) {
         Ok(None) => return Verdict::Valid { witness: Vec::new() },
         Ok(Some((_, transactions))) => {
-            let index = |id| if let TransactionId::Committed(index) = id { Some(index) } else { None };
-            let mut conflict: Vec<usize> = transactions.into_iter().filter_map(index).collect();
+            let mut conflict: Vec<usize> = transactions.into_iter().filter_map(TransactionId::committed).collect();
             conflict.sort_unstable();
             return Verdict::Invalid { conflict };
         }

@@ -65,17 +65,7 @@ impl Model {
 
     /// Returns the models that apply to an object type. Each comes before the models that it implies.
     pub fn for_object(object: Object) -> &'static [Self] {
-        match object {
-            Object::Transactions => &Self::TRANSACTIONAL,
-            Object::Register
-            | Object::CasRegister
-            | Object::KeyValue
-            | Object::ListAppend
-            | Object::Set
-            | Object::Counter
-            | Object::Queue
-            | Object::Lock => &Self::ALL,
-        }
+        if object == Object::Transactions { &Self::TRANSACTIONAL } else { &Self::ALL }
     }
 
     /// Returns the id used on the command line.

@@ -76,7 +76,6 @@ impl BankInvariants {
 
 /// Parses an (account, balance) pair.
 pub(crate) fn balance(pair: &Value) -> Option<(Value, i64)> {
-    let Value::List(pair) = pair else { return None };
-    let [account, Value::Number(balance)] = &**pair else { return None };
+    let (account, Value::Number(balance)) = pair.as_pair()? else { return None };
     Some((account.clone(), *balance))
 }

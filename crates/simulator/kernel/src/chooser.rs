@@ -120,7 +120,7 @@ impl Chooser {
         if let Latency::Uniform(low, high) = latency {
             return self.range(purpose, *low, *high);
         }
-        let sample = self.next_value(purpose, |stream| latency.sample(|| stream.next_u64()));
+        let sample = self.next_value(purpose, |stream| latency.sample(&mut || stream.next_u64()));
         if latency.allows(sample) { sample } else { self.out_of_range(sample) }
     }
 

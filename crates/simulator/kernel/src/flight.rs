@@ -208,12 +208,8 @@ impl Slab {
 
     /// Returns the slot of the oldest message that matches `predicate`.
     pub(crate) fn find(&self, predicate: impl Fn(&Flight) -> bool) -> Option<u32> {
-        let best = (0_u32..)
-            .zip(&self.slots)
-            .filter_map(|(slot, flight)| flight.as_ref().map(|flight| (slot, flight)))
-            .filter(|(_, flight)| predicate(flight))
-            .min_by_key(|(_, flight)| flight.id);
-        best.map(|(slot, _)| slot)
+        let filled = (0_u32..).zip(&self.slots).filter_map(|(slot, flight)| Some((slot, flight.as_ref()?)));
+        filled.filter(|(_, flight)| predicate(flight)).min_by_key(|(_, flight)| flight.id).map(|(slot, _)| slot)
     }
 
     /// Returns the number of slots, which is the highest number of messages that were in flight at once.

@@ -36,7 +36,7 @@ impl fmt::Display for ProcessId {
 ///
 /// A step is one event that the kernel processed: a delivery, a timer, a client timeout, a message loss, or an edit.
 /// Later events refer to their cause by this id.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct StepId(pub u32);
 
 impl StepId {

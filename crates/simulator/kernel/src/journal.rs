@@ -42,7 +42,7 @@ pub struct StepRecord {
     pub peer: ProcessId,
     /// The id of the message, or the index of the edit on its branch.
     pub item: u32,
-    has_notes: bool,
+    pub(crate) has_notes: bool,
 }
 
 impl StepRecord {
@@ -172,8 +172,8 @@ const FACT_BYTES: u64 = 4;
 const OPERATION_BYTES: u64 = 96;
 const OTHER_RECORD_BYTES: u64 = 40;
 
-/// The record of a contiguous range of steps.
-#[derive(Clone, Debug)]
+/// The record of a contiguous range of steps. The default is [disabled](Journal::disabled).
+#[derive(Clone, Debug, Default)]
 pub struct Journal {
     on: bool,
     /// The size of the records other than steps since [`Journal::take_growth`]. A disabled journal counts them too.
@@ -200,27 +200,12 @@ pub struct Journal {
 impl Journal {
     /// Creates an empty journal whose first step will be `first`.
     pub fn from_step(first: StepId) -> Self {
-        Self {
-            on: true,
-            growth: 0,
-            first: first.0,
-            steps: Vec::new(),
-            notes: Vec::new(),
-            facts: Facts::default(),
-            marks: Vec::new(),
-            marks_by_kind: Default::default(),
-            operations: Vec::new(),
-            partitioned_requests: Vec::new(),
-            epochs: Vec::new(),
-            traces: None,
-            draws: Vec::new(),
-            evidence: None,
-        }
+        Self { on: true, first: first.0, ..Self::default() }
     }
 
     /// Creates a journal that records nothing, for replays.
     pub fn disabled() -> Self {
-        Self { on: false, ..Self::from_step(StepId(0)) }
+        Self::default()
     }
 
     /// Creates a journal that records only the [markers](crate::trace!) that nodes pass.
@@ -291,13 +276,12 @@ impl Journal {
         }
     }
 
-    pub(crate) fn begin(&mut self, record: StepHeader) {
+    pub(crate) fn begin(&mut self, record: StepRecord) {
         if self.on {
-            let StepHeader { time, cause, kind, detail, actor, peer, item } = record;
             if self.steps.len() == LONG_RUN_STEPS {
                 self.reserve_for_long_run();
             }
-            self.steps.push(StepRecord { time, cause, kind, detail, actor, peer, item, has_notes: false });
+            self.steps.push(record);
         }
     }
 
@@ -459,16 +443,4 @@ impl Journal {
     pub fn epochs(&self) -> &[(Time, StepId, u64)] {
         &self.epochs
     }
-}
-
-/// The fields of a [`StepRecord`] that are known when the step begins.
-#[derive(Clone, Copy)]
-pub(crate) struct StepHeader {
-    pub(crate) time: Time,
-    pub(crate) cause: StepId,
-    pub(crate) kind: StepKind,
-    pub(crate) detail: u8,
-    pub(crate) actor: ProcessId,
-    pub(crate) peer: ProcessId,
-    pub(crate) item: u32,
 }

@@ -54,11 +54,6 @@ impl Latency {
         }
     }
 
-    /// Draws a sample. `random` returns uniformly distributed 64-bit numbers; a mixture uses an extra one.
-    pub(crate) fn sample(&self, mut random: impl FnMut() -> u64) -> Time {
-        self.sample_with(&mut random)
-    }
-
     /// Returns whether the distribution can produce `sample`. Always `true` for a mixture.
     pub(crate) fn allows(&self, sample: Time) -> bool {
         match self {
@@ -70,7 +65,8 @@ impl Latency {
         }
     }
 
-    fn sample_with(&self, random: &mut dyn FnMut() -> u64) -> Time {
+    /// Draws a sample. `random` returns uniformly distributed 64-bit numbers; a mixture uses an extra one.
+    pub(crate) fn sample(&self, random: &mut dyn FnMut() -> u64) -> Time {
         match self {
             Self::Constant(time) => *time,
             Self::Uniform(low, high) => low + multiply_high(random(), high.saturating_sub(*low) + 1),
@@ -80,11 +76,11 @@ impl Latency {
                 let mut left = multiply_high(random(), u64::from(PPM));
                 for (weight, part) in parts.iter() {
                     if left < u64::from(*weight) {
-                        return part.sample_with(random);
+                        return part.sample(random);
                     }
                     left -= u64::from(*weight);
                 }
-                parts.last().map_or(0, |(_, part)| part.sample_with(random))
+                parts.last().map_or(0, |(_, part)| part.sample(random))
             }
         }
     }

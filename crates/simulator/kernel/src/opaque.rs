@@ -83,7 +83,7 @@ impl Opaque {
     }
 
     fn as_extended(&self) -> Option<&Extended> {
-        (&*self.0 as &dyn Any).downcast_ref()
+        self.try_get()
     }
 
     /// Returns a reference to the value.
@@ -92,8 +92,7 @@ impl Opaque {
     /// If the value is not a `T`.
     #[inline]
     pub fn get<T: 'static>(&self) -> &T {
-        let value = (&*self.0 as &dyn Any).downcast_ref();
-        value.or_else(|| (&*self.as_extended()?.value.0 as &dyn Any).downcast_ref()).expect(WRONG_TYPE)
+        self.try_get().or_else(|| self.as_extended()?.value.try_get()).expect(WRONG_TYPE)
     }
 
     /// Returns a value without an attachment, if it is a `T`.

@@ -6,30 +6,19 @@
 
 use core::borrow::Borrow;
 use core::fmt;
-use core::hash::{Hash, Hasher};
 use core::ops::{Bound, Index, RangeBounds};
 
 /// A map ordered by key.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Map<K, V>(Vec<(K, V)>);
 
 /// An ordered set.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Set<T>(Map<T, ()>);
 
 impl<K, V> Default for Map<K, V> {
     fn default() -> Self {
         Self::new()
-    }
-}
-
-impl<K: Hash, V: Hash> Hash for Map<K, V> {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        state.write_usize(self.0.len());
-        for (key, value) in &self.0 {
-            key.hash(state);
-            value.hash(state);
-        }
     }
 }
 
@@ -287,12 +276,6 @@ impl<'a, K, V> IntoIterator for &'a Map<K, V> {
 impl<T> Default for Set<T> {
     fn default() -> Self {
         Self::new()
-    }
-}
-
-impl<T: Hash> Hash for Set<T> {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.0.hash(state);
     }
 }
 

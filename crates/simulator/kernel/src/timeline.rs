@@ -104,7 +104,7 @@ impl Timeline {
 
     /// Moves the cursor forward to time `to`, simulating past the tip if necessary.
     pub fn advance(&mut self, to: Time) {
-        self.go_to(Moment::after(to.max(self.world().time())));
+        self.advance_bounded(to, u32::MAX);
     }
 
     /// Moves the cursor toward time `to` by at most `events` events, so that the caller can work in slices. Returns
@@ -120,7 +120,7 @@ impl Timeline {
         if self.cursor.is_some() || steps < world.steps() || moment.time < world.time() {
             self.move_cursor(steps, moment.time);
         }
-        self.go_to(moment);
+        self.go_bounded(moment, u32::MAX);
     }
 
     /// Moves the cursor to just after a step of the current branch, or to the tip if the step has not happened. The
@@ -245,12 +245,8 @@ impl Timeline {
         u32::from(self.tip().founders())
     }
 
-    /// Moves the cursor forward to `moment`, which must not be in its past.
-    fn go_to(&mut self, moment: Moment) {
-        self.go_bounded(moment, u32::MAX);
-    }
-
-    /// Moves the cursor toward `moment` by at most `events` events. Returns whether it has arrived.
+    /// Moves the cursor toward `moment`, which must not be in its past, by at most `events` events. Returns whether it
+    /// has arrived.
     fn go_bounded(&mut self, moment: Moment, events: u32) -> bool {
         let mut remaining = events;
         if let Some(mut cursor) = self.cursor.take() {

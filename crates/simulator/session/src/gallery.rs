@@ -115,20 +115,17 @@ pub fn family_of(protocol: &str) -> Option<&'static str> {
 
 pub(crate) fn item(file: ScenarioFile, protocol_title: &'static str) -> GalleryItem {
     let ScenarioFile { protocol, name } = file;
+    // The gallery is built once and lives as long as the program, so its strings are leaked.
+    let key = |suffix: &str| Text::key(format!("{protocol}.{name}.{suffix}").leak());
     GalleryItem {
-        id: leak(format!("{protocol}/{name}")),
+        id: format!("{protocol}/{name}").leak(),
         protocol,
         protocol_title: Text::key(protocol_title),
-        title: Text::key(leak(format!("{protocol}.{name}.title"))),
-        summary: Text::key(leak(format!("{protocol}.{name}.summary"))),
-        hint: Text::key(leak(format!("{protocol}.{name}.hint"))),
+        title: key("title"),
+        summary: key("summary"),
+        hint: key("hint"),
         name,
     }
-}
-
-/// Leaks a string. The gallery is built once and lives as long as the program.
-fn leak(text: String) -> &'static str {
-    Box::leak(text.into_boxed_str())
 }
 
 /// Returns the text of a built-in caption. `said` is the caption's translation key, followed by the values of its

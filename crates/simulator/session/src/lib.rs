@@ -53,7 +53,6 @@ mod live;
 pub mod narration;
 pub mod node_view;
 mod open;
-mod queries;
 pub mod registry;
 pub mod scenario;
 pub mod trace;

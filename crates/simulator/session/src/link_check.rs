@@ -18,8 +18,7 @@ pub fn check_link(fragment: &str) -> Result<(), SessionError> {
     let is_readable = if let Some(text) = fragment.strip_prefix("#/s/") {
         codec().decode(text).and_then(|link| is_within_limits(&link)).unwrap_or(false)
     } else if let Some(text) = fragment.strip_prefix("#/v/") {
-        decode_comparison(text)
-            .is_ok_and(|link| links_of(&link.text).is_some() || Comparison::parse(&link.text).is_ok())
+        decode_comparison(text).is_ok_and(|text| links_of(&text).is_some() || Comparison::parse(&text).is_ok())
     } else {
         check_length(fragment).is_ok()
     };

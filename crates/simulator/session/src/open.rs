@@ -1,6 +1,6 @@
 //! Opens a run from a URL fragment, a saved run or a text in the scenario language.
 
-use crate::api::Opened;
+use crate::api::{Opened, Session};
 use crate::comparison;
 use crate::gallery::GalleryItem;
 use crate::links::address::query_pairs;
@@ -19,7 +19,7 @@ use crate::{gallery, registry};
 use consistory_kernel::Moment;
 use consistory_protocol_api::AnySpec;
 use consistory_protocol_api::notation::parse_duration;
-use consistory_scene::{Arg, Text};
+use consistory_scene::Text;
 
 /// The source of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,13 +35,9 @@ pub enum Source<'a> {
 pub fn open(fragment: &str) -> Result<Opened, SessionError> {
     check_length(fragment)?;
     if comparison::is_address(fragment) {
-        return comparison::open(fragment).map(opened_comparison);
+        return comparison::open(fragment).map(|run| Opened::new(run).boxed());
     }
     open_with(Source::Address(fragment), &Overrides::default())
-}
-
-fn opened_comparison(run: comparison::ComparisonRun) -> Opened {
-    Opened { session: Box::new(run), view: ViewState::default(), notice: None, unmet: Vec::new() }
 }
 
 /// Returns whether a URL fragment has a payload or names a comparison, and so cannot be opened by [`open_gallery`].
@@ -58,15 +54,14 @@ pub fn open_gallery(fragment: &str) -> Result<Opened, SessionError> {
         Address::Payload(_) | Address::Comparison => return Err(ErrorMessage::CodecNotLoaded.error()),
         Address::Unknown => return Err(ErrorMessage::UnknownAddress.error()),
     };
-    let gallery_source = GallerySource::read(id, query, &Overrides::default())?;
-    let spec = registry::runnable_spec(gallery_source.item.protocol)?;
-    gallery_source.parse_script(spec)?.start(spec, u32::MAX).map(Opened::boxed)
+    let (source, spec) = ScriptSource::of_gallery(id, query, &Overrides::default())?;
+    source.start(spec, u32::MAX).map(Opened::boxed)
 }
 
 /// Opens a comparison or a scenario from its text.
 pub fn open_text(text: &str) -> Result<Opened, SessionError> {
     match comparison::open_text(text) {
-        Some(run) => run.map(opened_comparison),
+        Some(run) => run.map(|run| Opened::new(run).boxed()),
         None => open_scenario(text),
     }
 }
@@ -87,7 +82,12 @@ pub fn open_saved(text: &str) -> Result<Opened, SessionError> {
     LiveRun::from_saved(registry::loaded_spec(&run.run.saved.run.protocol)?, &run).map(Opened::boxed)
 }
 
-impl Opened<LiveRun> {
+impl<R: Session + 'static> Opened<R> {
+    /// Wraps a run that has no view settings or warnings.
+    pub(crate) fn new(session: R) -> Self {
+        Self { session, view: ViewState::default(), notice: None, unmet: Vec::new() }
+    }
+
     /// Erases the session's concrete type.
     pub fn boxed(self) -> Opened {
         let Self { session, view, notice, unmet } = self;
@@ -112,13 +112,9 @@ pub fn open_run_within(
     }
 }
 
-fn not_a_run() -> SessionError {
-    ErrorMessage::IsComparison.error()
-}
-
 fn open_script(typed: &str, overrides: &Overrides, events_max: u32) -> Result<Opened<LiveRun>, SessionError> {
     if comparison::is_text(typed) {
-        return Err(not_a_run());
+        return Err(ErrorMessage::IsComparison.error());
     }
     let standard = StandardText::scenario(typed);
     let script = parse(standard.text()).map_err(|error| standard.explain(error, &[]))?;
@@ -138,11 +134,9 @@ fn open_address(fragment: &str, overrides: &Overrides, events_max: u32) -> Resul
             let spec = registry::loaded_spec(&link.run.protocol)?;
             LiveRun::from_link(spec, &link, overrides, events_max).map_err(|error| suggest(error, "", &[spec]))
         }
-        Address::Comparison => Err(not_a_run()),
+        Address::Comparison => Err(ErrorMessage::IsComparison.error()),
         Address::Gallery(id, query) => {
-            let gallery_source = GallerySource::read(id, query, overrides)?;
-            let spec = registry::runnable_spec(gallery_source.item.protocol)?;
-            let source = gallery_source.parse_script(spec)?;
+            let (source, spec) = ScriptSource::of_gallery(id, query, overrides)?;
             source.start(source.spec()?, events_max).map_err(|error| suggest(error, "", &[spec]))
         }
         Address::Unknown => Err(ErrorMessage::UnknownAddress.error()),
@@ -160,14 +154,41 @@ struct ScriptSource<'a> {
 }
 
 impl ScriptSource<'_> {
-    fn no_protocol(&self) -> SessionError {
-        self.script.protocol.error(no_protocol(self.script.protocol.text).text)
+    /// Reads the gallery scenario that a URL names, with the overrides from its query string. Also returns its protocol.
+    fn of_gallery(id: &str, query: &str, overrides: &Overrides) -> Result<(Self, &'static AnySpec), SessionError> {
+        let item = gallery::find(id).ok_or_else(|| {
+            let protocol_exists = registry::protocol_ids().any(|protocol| id.split('/').next() == Some(protocol));
+            if protocol_exists {
+                SessionError::new(ErrorMessage::UnknownScenario.with("name", id))
+            } else {
+                no_protocol(id)
+            }
+        })?;
+        let mut cursor = None;
+        let mut view = ViewState::default();
+        let mut settings = Vec::new();
+        for (name, value) in query_pairs(query) {
+            if name == "t" {
+                let (time, ties) = value.split_once('/').unwrap_or((value, ""));
+                cursor = parse_duration(time).map(|time| Moment { time, ties: ties.parse().unwrap_or(Moment::ALL) });
+            } else if name == "panel" {
+                view.panel = value.parse().unwrap_or_default();
+            } else if !VIEW_NAMES.contains(&name) {
+                settings.push((name.to_owned(), value.to_owned()));
+            }
+        }
+        settings.extend(overrides.settings.iter().cloned());
+        let overrides = Overrides { settings, ..overrides.clone() };
+        let spec = registry::runnable_spec(item.protocol)?;
+        let script = parse(spec.scenario(item.name()).unwrap_or_default())?;
+        Ok((Self { script, item: Some(item), cursor, view, overrides }, spec))
     }
 
     /// Returns the script's protocol. Requires its query functions too, because callers on this path go on to use them.
     fn spec(&self) -> Result<&'static AnySpec, SessionError> {
-        let found = registry::loaded_spec(self.script.protocol.text);
-        found.map_err(|error| if error.lacks.is_empty() { self.no_protocol() } else { error })
+        let protocol = self.script.protocol;
+        registry::loaded_spec(protocol.text)
+            .map_err(|error| if error.lacks.is_empty() { protocol.error(error.text) } else { error })
     }
 
     fn start(&self, spec: &'static AnySpec, events_max: u32) -> Result<Opened<LiveRun>, SessionError> {
@@ -227,51 +248,4 @@ pub fn check_operation(protocol: &str, operation: &str) -> Result<(), SessionErr
 pub fn statement_examples(protocol: &str) -> Vec<(&'static str, Text)> {
     let Ok(spec) = registry::loaded_spec(protocol) else { return Vec::new() };
     spec.orders.iter().map(|(example, _)| (*example, protocol_statement_text(spec, example))).collect()
-}
-
-/// A gallery scenario named by a URL, with the overrides from its query string.
-struct GallerySource {
-    item: &'static GalleryItem,
-    cursor: Option<Moment>,
-    view: ViewState,
-    overrides: Overrides,
-}
-
-impl GallerySource {
-    fn read(id: &str, query: &str, overrides: &Overrides) -> Result<Self, SessionError> {
-        let item = gallery::find(id).ok_or_else(|| {
-            let protocol_exists = registry::protocol_ids().any(|protocol| id.split('/').next() == Some(protocol));
-            if protocol_exists {
-                SessionError::new(ErrorMessage::UnknownScenario.text().with("name", Arg::Plain(id.to_owned())))
-            } else {
-                no_protocol(id)
-            }
-        })?;
-        let mut cursor = None;
-        let mut view = ViewState::default();
-        let mut settings = Vec::new();
-        for (name, value) in query_pairs(query) {
-            if name == "t" {
-                let (time, ties) = value.split_once('/').unwrap_or((value, ""));
-                cursor = parse_duration(time).map(|time| Moment { time, ties: ties.parse().unwrap_or(Moment::ALL) });
-            } else if name == "panel" {
-                view.panel = value.parse().unwrap_or_default();
-            } else if !VIEW_NAMES.contains(&name) {
-                settings.push((name.to_owned(), value.to_owned()));
-            }
-        }
-        settings.extend(overrides.settings.iter().cloned());
-        Ok(Self { item, cursor, view, overrides: Overrides { settings, ..overrides.clone() } })
-    }
-
-    fn parse_script(self, spec: &AnySpec) -> Result<ScriptSource<'static>, SessionError> {
-        let Self { item, cursor, view, overrides } = self;
-        Ok(ScriptSource {
-            script: parse(spec.scenario(item.name()).unwrap_or_default())?,
-            item: Some(item),
-            cursor,
-            view,
-            overrides,
-        })
-    }
 }

@@ -111,7 +111,7 @@ fn linked(id: &str) -> Option<&'static AnySpec> {
 
 /// Returns the error for an unknown protocol id.
 pub(crate) fn no_protocol(name: &str) -> SessionError {
-    let text = ErrorMessage::UnknownProtocol.text().with("name", Arg::Plain(name.to_owned()));
+    let text = ErrorMessage::UnknownProtocol.with("name", name);
     // The full list is too long for a message, so suggest ids with the same first letter first.
     let same_initial = |id: &&str| id.get(..1) == name.get(..1);
     let suggestions: Vec<&str> =

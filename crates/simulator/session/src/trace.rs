@@ -18,15 +18,13 @@ pub fn lines(setup: &AnySetup, timeline: &Recording) -> String {
         let message = setup.spec.stable_kind_name(record.detail).or(name.as_deref()).unwrap_or("client");
         event(&mut text, names, (step, record), message);
         if let Some(edit) = edit {
-            text.push_str(",\"edit\":");
-            string(&mut text, &edit);
+            field(&mut text, "edit", &edit);
         }
         let notes = journal.notes_of(step);
         for (index, note) in notes.iter().enumerate() {
             text.push_str(if index == 0 { ",\"notes\":[{\"note\":" } else { ",{\"note\":" });
             string(&mut text, note.key);
-            text.push_str(",\"process\":");
-            string(&mut text, &names.name(note.actor));
+            field(&mut text, "process", &names.name(note.actor));
             facts(&mut text, names, &journal.facts_of(note));
         }
         text.push_str(if notes.is_empty() { "}\n" } else { "]}\n" });
@@ -38,13 +36,11 @@ pub fn lines(setup: &AnySetup, timeline: &Recording) -> String {
 fn event(text: &mut String, names: Names, (step, record): (StepId, &StepRecord), message: &str) {
     // Writing to a string cannot fail, here and below.
     let _ = write!(text, "{{\"step\":{},\"time_us\":{},\"kind\":\"{}\"", step.0, record.time, kind(record.kind));
-    text.push_str(",\"process\":");
-    string(text, &names.name(record.actor));
+    field(text, "process", &names.name(record.actor));
     if matches!(record.kind, StepKind::Deliver | StepKind::Lose) {
-        text.push_str(",\"from\":");
-        string(text, &names.name(record.peer));
-        let _ = write!(text, ",\"message\":\"m{}\",\"message_kind\":", record.item);
-        string(text, message);
+        field(text, "from", &names.name(record.peer));
+        field(text, "message", &format!("m{}", record.item));
+        field(text, "message_kind", message);
     }
     if record.cause != StepId::NONE {
         let _ = write!(text, ",\"cause\":{}", record.cause.0);
@@ -61,12 +57,8 @@ fn facts(text: &mut String, names: Names, facts: &[(&'static str, Fact)]) {
         string(text, key);
         text.push(':');
         match *fact {
-            Fact::Number(number) => {
-                let _ = write!(text, "{number}");
-            }
-            Fact::Time(time) => {
-                let _ = write!(text, "{time}");
-            }
+            Fact::Number(number) => text.push_str(&number.to_string()),
+            Fact::Time(time) => text.push_str(&time.to_string()),
             Fact::Process(id) => string(text, &names.name(id)),
             Fact::Word(key) => string(text, key),
             Fact::Name(name) => {
@@ -79,18 +71,19 @@ fn facts(text: &mut String, names: Names, facts: &[(&'static str, Fact)]) {
     text.push_str("}}");
 }
 
+/// Adds a string to an open object that has other fields.
+fn field(text: &mut String, name: &str, value: &str) {
+    text.extend([",\"", name, "\":"]);
+    string(text, value);
+}
+
 /// Writes a JSON string.
 fn string(text: &mut String, value: &str) {
     text.push('"');
     for character in value.chars() {
         match character {
-            '"' | '\\' => {
-                text.push('\\');
-                text.push(character);
-            }
-            control if u32::from(control) < 0x20 => {
-                let _ = write!(text, "\\u{:04x}", u32::from(control));
-            }
+            '"' | '\\' => text.extend(['\\', character]),
+            control if u32::from(control) < 0x20 => _ = write!(text, "\\u{:04x}", u32::from(control)),
             other => text.push(other),
         }
     }

@@ -52,15 +52,12 @@ impl Change {
         let erase = (*erased > 0).then(|| format!("erase {position} {erased}"));
         let operations =
             erase.into_iter().chain((!typed.is_empty()).then(|| format!("type {position} {}", quoted(typed))));
-        let mut statements: Vec<String> = operations
-            .flat_map(|op| {
-                [
-                    format!("client {client} via {node} {op}"),
-                    format!("deliver {client} -> {node} request"),
-                    format!("deliver {node} -> {client} response"),
-                ]
-            })
-            .collect();
+        let mut statements = Vec::new();
+        for operation in operations {
+            statements.push(format!("client {client} via {node} {operation}"));
+            statements.push(format!("deliver {client} -> {node} request"));
+            statements.push(format!("deliver {node} -> {client} response"));
+        }
         let loss = session.as_run().map_or(0, |run| run.timeline().world().network().loss);
         if loss > 0 && !statements.is_empty() {
             statements.insert(0, "set loss=0%".to_owned());
@@ -75,5 +72,5 @@ impl Change {
 
 /// Quotes pasted text as one token of a statement. Line breaks and other control characters become spaces.
 pub fn one_line(text: &str) -> String {
-    quoted(&text.chars().map(|character| if is_control(character) { ' ' } else { character }).collect::<String>())
+    quoted(&text.replace(is_control, " "))
 }

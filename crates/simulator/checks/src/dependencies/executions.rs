@@ -1,6 +1,7 @@
 //! Decides the models below serializability for small histories whose reads cannot be traced to writes, by searching
 //! the executions that each model allows.
 
+use super::updates::reads;
 use super::verdict::{actions, shrink};
 use crate::history::transaction::{execute, holds, is_value};
 use crate::{
@@ -70,10 +71,8 @@ pub(super) fn lost_update(case: Case<'_>, conflict: &[usize]) -> Option<Anomaly>
             |key| actions(operation).iter().any(|action| matches!(action, Action::Write(own, _) if own == key));
         let mut accessed = BTreeSet::new();
         let first_accesses = results(operation).filter(|(action, _)| accessed.insert(action.key()));
-        first_accesses
-            .filter_map(|(action, seen)| Some((action.key(), seen?)))
-            .filter(|(key, _)| writes(*key))
-            .collect::<BTreeSet<_>>()
+        let first_reads = first_accesses.filter_map(|(action, seen)| Some((action.key(), seen?)));
+        first_reads.filter(|(key, _)| writes(*key)).collect::<BTreeSet<_>>()
     };
     let (key, seen) =
         (&replaced(first) & &replaced(second)).into_iter().find(|(key, seen)| sources(case, key, seen) == Some(1))?;
@@ -88,10 +87,6 @@ fn results(operation: &Operation) -> impl Iterator<Item = (&Action, Option<&Valu
     actions(operation)
         .iter()
         .map(move |action| (action, matches!(action, Action::Read(_)).then(|| returned.next()).flatten()))
-}
-
-fn reads(operation: &Operation) -> impl Iterator<Item = (&Value, &Value)> {
-    results(operation).filter_map(|(action, seen)| Some((action.key(), seen?)))
 }
 
 /// Counts the writes of a value to a key, with the initial and the aborted ones. Returns `None` for a sum or a list.
@@ -138,11 +133,8 @@ impl<'h> Search<'h> {
             let mut successors = Vec::new();
             for txn in (0..operations.len()).rev().filter(|txn| state.committed >> txn & 1 == 0) {
                 budget.spend().then_some(())?;
-                let Some(next) =
-                    (if has_snapshots { self.start_or_commit(&state, txn) } else { self.commit(&state, txn) })
-                else {
-                    continue;
-                };
+                let next = if has_snapshots { self.start_or_commit(&state, txn) } else { self.commit(&state, txn) };
+                let Some(next) = next else { continue };
                 // Such a step disables no other, so their order does not matter.
                 if operations[txn].is_read_only() || !has_snapshots && has_registers_only {
                     successors = vec![next];
@@ -164,12 +156,8 @@ impl<'h> Search<'h> {
         let (bit, actions) = (1 << txn, self.actions(txn));
         if state.running & bit != 0 {
             let store = execute(&state.store, actions, None)?;
-            return Some(State {
-                committed: state.committed | bit,
-                running: state.running ^ bit,
-                store,
-                unexplained: Vec::new(),
-            });
+            let (committed, running) = (state.committed | bit, state.running ^ bit);
+            return Some(State { committed, running, store, unexplained: Vec::new() });
         }
         let written =
             |txn| self.actions(txn).iter().filter(|action| !matches!(action, Action::Read(_))).map(Action::key);

@@ -15,7 +15,7 @@ pub(super) struct Version<'h> {
 }
 
 /// The results of analysing the keys.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct Findings<'h> {
     pub(super) edges: Edges<'h>,
     /// At most one anomaly of each kind, excluding cycles.

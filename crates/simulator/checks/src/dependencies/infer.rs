@@ -67,30 +67,16 @@ impl<'h> Dependencies<'h> {
         let versions: Vec<Versions<'h>> = keys.iter().map(|by_key| Versions::new(by_key, initial)).collect();
         let mut happened: Vec<bool> = txns.iter().map(|txn| txn.is_certain).collect();
         for (by_key, versions) in keys.iter().zip(&versions) {
+            let mark = |writer: u32| happened[writer as usize] = true;
             match versions {
-                Versions::List(list) => {
-                    for writer in list.seen_writers() {
-                        happened[writer as usize] = true;
-                    }
-                }
-                Versions::Register(register) => {
-                    for writer in register.seen_writers(by_key) {
-                        happened[writer as usize] = true;
-                    }
-                }
+                Versions::List(list) => list.seen_writers().for_each(mark),
+                Versions::Register(register) => register.seen_writers(by_key).into_iter().for_each(mark),
                 Versions::Untraceable => {}
             }
         }
         let count = u32::try_from(txns.len()).ok()?;
         let indices = txns.iter().map(|txn| txn.index).collect();
-        let mut found = Findings {
-            edges: Edges::new(count),
-            anomalies: Vec::new(),
-            open: Vec::new(),
-            order_readers: BTreeMap::new(),
-            happened,
-            indices,
-        };
+        let mut found = Findings { edges: Edges::new(count), happened, indices, ..Findings::default() };
         let mut is_traceable = true;
         for (by_key, versions) in keys.iter().zip(&versions) {
             match versions {

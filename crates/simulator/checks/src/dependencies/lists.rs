@@ -104,31 +104,27 @@ impl<'h> List<'h> {
         let mut readers: Vec<Vec<u32>> = vec![Vec::new(); self.elements.len() + 1];
         let mut replaced_by: Vec<Option<u32>> = vec![None; self.elements.len() + 1];
         for (txn, accesses) in by_key.by_transaction() {
+            let txn_id = found.txn_id(txn);
             let mut own = Own::default();
             for (_, access) in accesses {
                 match access {
                     Access::Read(seen) => {
                         let Some(list) = elements(seen) else {
-                            let txn_id = found.txn_id(txn);
                             let tie = || Evidence::Unexplained { key: key.clone(), seen: (*seen).clone() };
                             found.report(Phenomenon::GarbageRead, txn_id, txn_id, tie);
                             continue;
                         };
                         if !own.expects(list) {
-                            let txn_id = found.txn_id(txn);
-                            let expected = || Evidence::Expected {
-                                key: key.clone(),
-                                seen: (*seen).clone(),
-                                expected: own.expected(),
-                            };
-                            found.report(Phenomenon::Internal, txn_id, txn_id, expected);
+                            let (seen, expected) = (|| (*seen).clone(), || own.expected());
+                            let tie = || Evidence::Expected { key: key.clone(), seen: seen(), expected: expected() };
+                            found.report(Phenomenon::Internal, txn_id, txn_id, tie);
                         }
                         if let Some(index) = self.read(key, txn, list, found) {
                             if readers[index].last() != Some(&txn) {
                                 readers[index].push(txn);
                             }
                             own.seen_up_to = own.seen_up_to.max(index);
-                            if own.is_untouched() {
+                            if own.appended.is_none() {
                                 own.found = Some(index);
                             }
                         }
@@ -139,9 +135,8 @@ impl<'h> List<'h> {
                         if let Some(index) = own.found.take() {
                             let seen = self.last_before(index).cloned().unwrap_or_default();
                             if let Some(other) = replaced_by[index] {
-                                let (other, txn_id) = (found.txn_id(other), found.txn_id(txn));
                                 let tie = || Evidence::BothReplaced { key: key.clone(), seen };
-                                found.report(Phenomenon::LostUpdate, other, txn_id, tie);
+                                found.report(Phenomenon::LostUpdate, found.txn_id(other), txn_id, tie);
                             } else {
                                 replaced_by[index] = Some(txn);
                             }
@@ -285,10 +280,6 @@ struct Own<'h> {
 }
 
 impl<'h> Own<'h> {
-    fn is_untouched(&self) -> bool {
-        self.appended.is_none()
-    }
-
     fn expects(&self, list: &[Value]) -> bool {
         let own = self.since.iter().copied();
         let Some(before) = list.len().checked_sub(self.since.len()) else { return false };

@@ -4,9 +4,11 @@ use super::cycles::weakest;
 use super::executions;
 use super::graph::{Edge, Kind, Shape};
 use super::infer::Dependencies;
+use super::updates::reads;
 use super::version_order::{Completion, complete};
 use crate::anomaly::{Anomaly, Phenomenon, TransactionId};
 use crate::model::Witness;
+use crate::search::conflict::shrink_conflict;
 use crate::search::models::total;
 use crate::{Action, Budget, Call, Case, Model, Operation, Value, Verdict};
 use std::collections::BTreeSet;
@@ -179,10 +181,7 @@ impl Dependencies<'_> {
         let keys = anomaly.steps.iter().filter_map(|step| step.tie.key());
         let order_readers =
             keys.filter_map(|key| self.found.order_readers.get(key)).map(|reader| self.found.txn_id(*reader));
-        let indices = transactions.chain(order_readers).filter_map(|txn_id| match txn_id {
-            TransactionId::Committed(index) => Some(index),
-            TransactionId::Aborted(_) => None,
-        });
+        let indices = transactions.chain(order_readers).filter_map(TransactionId::committed);
         indices.collect::<BTreeSet<usize>>().into_iter().collect()
     }
 }
@@ -217,27 +216,9 @@ fn conflict(case: Case<'_>, model: Model, candidates: Vec<usize>, budget: &Budge
     }
 }
 
-/// Shrinks `strict` to a minimal subset for which `contradicts` still holds.
-pub(super) fn shrink(
-    mut strict: Vec<usize>,
-    budget: &Budget<'_>,
-    contradicts: impl Fn(&[usize]) -> bool,
-) -> Vec<usize> {
-    let mut size = strict.len().div_ceil(2);
-    while size > 0 {
-        let mut end = strict.len();
-        // Try the latest transactions first, because a conflict is detected at its last one.
-        while end > 0 && !budget.is_late() {
-            let start = end.saturating_sub(size);
-            let smaller = [&strict[..start], &strict[end..]].concat();
-            if contradicts(&smaller) {
-                strict = smaller;
-            }
-            end = start;
-        }
-        size = if size == 1 { 0 } else { size.div_ceil(2) };
-    }
-    strict
+/// Shrinks `strict` to a minimal subset for which `contradicts` still holds. Only the time limit of `budget` applies.
+pub(super) fn shrink(strict: Vec<usize>, budget: &Budget<'_>, contradicts: impl Fn(&[usize]) -> bool) -> Vec<usize> {
+    shrink_conflict(strict, &mut budget.with_steps(u64::MAX), |smaller, _| contradicts(smaller))
 }
 
 /// Returns `candidates` and the writers of the values they read. If `with_sums` is set, also includes all writers of
@@ -245,13 +226,10 @@ pub(super) fn shrink(
 pub(super) fn relevant(operations: &[Operation], candidates: &[usize], with_sums: bool) -> Vec<usize> {
     let mut read: BTreeSet<(&Value, &Value)> = BTreeSet::new();
     let mut keys_read: BTreeSet<&Value> = BTreeSet::new();
-    for operation in candidates.iter().map(|index| &operations[*index]) {
-        let keys = actions(operation).iter().filter(|action| matches!(action, Action::Read(_))).map(Action::key);
-        for (key, seen) in keys.zip(operation.returned().into_iter().flat_map(Value::members)) {
-            keys_read.insert(key);
-            read.insert((key, seen));
-            read.extend(seen.members().map(|member| (key, member)));
-        }
+    for (key, seen) in candidates.iter().flat_map(|index| reads(&operations[*index])) {
+        keys_read.insert(key);
+        read.insert((key, seen));
+        read.extend(seen.members().map(|member| (key, member)));
     }
     let added_to = operations.iter().flat_map(actions).filter(|action| matches!(action, Action::Add(..)));
     let sums: BTreeSet<&Value> = added_to.map(Action::key).filter(|key| with_sums && keys_read.contains(key)).collect();

@@ -167,11 +167,7 @@ impl<'h> Search<'_, '_, 'h> {
         let known = self.topo.between(around, &ends);
         let count = |known: &[bool; 2]| known.iter().filter(|is_certain| **is_certain).count();
         let max = known.iter().map(count).max().unwrap_or_default();
-        intervening
-            .into_iter()
-            .zip(&known)
-            .find(|(_, known)| count(known) == max)
-            .map_or(second, |(candidate, _)| candidate)
+        known.iter().position(|known| count(known) == max).map_or(second, |index| intervening[index])
     }
 
     /// Returns the two ways to fix a violation, smaller change first: the second version precedes the first, or the
@@ -297,11 +293,10 @@ impl<'h> Search<'_, '_, 'h> {
     fn add(&mut self, guess: Guess, other: Guess, implied_by: Option<(Vec<Guess>, usize)>) {
         let (from, to) = self.shape.ends(self.proofs.edge(guess), self.edges.txns);
         let needs = match &implied_by {
-            Some((from, _)) => from
-                .iter()
-                .map(|guess| self.rank(*guess))
-                .max()
-                .and_then(|(_, position, _)| self.steps[position as usize].needs),
+            Some((from, _)) => {
+                let latest = from.iter().map(|guess| self.rank(*guess)).max();
+                latest.and_then(|(_, position, _)| self.steps[position as usize].needs)
+            }
             None => Some(guess),
         };
         self.positions.resize(self.positions.len().max(guess as usize + 1), UNASSIGNED);

@@ -78,14 +78,8 @@ pub(crate) fn first_violation(
         }
     }
     let Finding { anomaly, transactions, extra_check } = finding;
-    let last_transaction = case.history.id_of(ended[last]);
-    Ok(Some(Violation {
-        name: isolation.name_of(&anomaly),
-        anomaly,
-        transactions,
-        last: last_transaction,
-        extra_check,
-    }))
+    let name = isolation.name_of(&anomaly);
+    Ok(Some(Violation { name, anomaly, transactions, last: case.history.id_of(ended[last]), extra_check }))
 }
 
 /// Returns any anomaly that a model forbids in a whole history, with the transactions that prove it.
@@ -147,8 +141,7 @@ fn find(case: Case<'_>, isolation: Isolation, search: Option<&Budget<'_>>) -> Re
 
 /// Shrinks a proof that every version order has a cycle, so that the proof has as few transactions as possible.
 fn minimized(case: Case<'_>, isolation: Isolation, finding: &Finding, budget: &Budget<'_>) -> Option<Finding> {
-    let index = |id: &TransactionId| if let TransactionId::Committed(index) = id { Some(*index) } else { None };
-    let members: Vec<usize> = finding.transactions.iter().filter_map(index).collect();
+    let members: Vec<usize> = finding.transactions.iter().filter_map(|id| id.committed()).collect();
     if members.len() > TRANSACTIONS_TO_MINIMIZE_MAX {
         return None;
     }
@@ -203,29 +196,19 @@ impl Dependencies<'_> {
     /// Checks whether every version order has a forbidden cycle, and if so returns the least severe of these cycles.
     /// Returns `None` if some version order has no forbidden cycle.
     fn cycle_in_every_order(&self, isolation: Isolation, budget: &Budget<'_>) -> Result<Option<Finding>, Reason> {
-        let model = isolation.level.implied_model();
         if !self.is_traceable {
             return Err(Reason::Ambiguous);
         }
-        let unordered_versions = &self.found.open;
-        if isolation.level == Level::ConsistentView && !unordered_versions.is_empty() {
-            // Consistent view has no search of its own, so borrow the search of the stronger snapshot isolation. That
-            // search may find a cycle which consistent view allows. The result is then undecided.
-            let mut budget = *budget;
-            return match self.complete_for_model(Model::SnapshotIsolation, &mut budget) {
-                Completion::Order(_) => Ok(None),
-                Completion::GaveUp => Err(Reason::Budget),
-                Completion::Impossible(cycles) => {
-                    let finding = self.finding_from_cycles(&cycles)?;
-                    let is_forbidden = isolation.level.forbids(finding.anomaly.phenomenon);
-                    if is_forbidden { Ok(Some(finding)) } else { Err(Reason::Ambiguous) }
-                }
-            };
-        }
+        // Consistent view has no search of its own, so borrow the search of the stronger snapshot isolation. That
+        // search may find a cycle which consistent view allows. The result is then undecided.
+        let is_borrowed = isolation.level == Level::ConsistentView && !self.found.open.is_empty();
+        let model = if is_borrowed { Model::SnapshotIsolation } else { isolation.level.implied_model() };
+
         // The levels below snapshot isolation need no search of version orders.
         if !model.is_at_least(Model::SnapshotIsolation) {
             return Ok(None);
         }
+
         // Under snapshot isolation, a transaction reads at its start and writes at its end. Under the stronger models,
         // a transaction takes effect at a single instant.
         let shape = if model == Model::SnapshotIsolation { Shape::Snapshots } else { Shape::Instants };
@@ -235,11 +218,13 @@ impl Dependencies<'_> {
             Order::None => self.complete_for_model(model, &mut budget),
             Order::Session | Order::RealTime => self.complete_for_shape(shape, RealTimeScope::All, &mut budget),
         };
-        match completion {
-            Completion::Order(_) => Ok(None),
-            Completion::GaveUp => Err(Reason::Budget),
-            Completion::Impossible(cycles) => self.finding_from_cycles(&cycles).map(Some),
-        }
+        let finding = match completion {
+            Completion::Order(_) => return Ok(None),
+            Completion::GaveUp => return Err(Reason::Budget),
+            Completion::Impossible(cycles) => self.finding_from_cycles(&cycles)?,
+        };
+        let is_allowed = is_borrowed && !isolation.level.forbids(finding.anomaly.phenomenon);
+        if is_allowed { Err(Reason::Ambiguous) } else { Ok(Some(finding)) }
     }
 
     /// Builds the finding for `cycles`, which together rule out every version order. The finding has the least severe

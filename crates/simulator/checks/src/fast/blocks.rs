@@ -5,6 +5,7 @@
 //! Korach (1997) show that two blocks cannot be linearized if each has an operation that completed before one in the
 //! other began, and that a linearization exists if there is no such pair.
 
+use super::Conflict;
 use super::register::{Observed, Register};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -19,9 +20,6 @@ struct Blocks {
     /// The phase of each entry. No entry may precede one of an earlier phase in its block.
     phase: Vec<usize>,
 }
-
-/// A set of conflicting entries.
-type Conflict = Vec<usize>;
 
 impl Blocks {
     fn new(register: &Register) -> Result<Self, Conflict> {
@@ -128,10 +126,8 @@ pub(super) fn linearizable(register: &Register) -> Result<Vec<usize>, Conflict> 
         let ended_before = order.partition_point(|other| zones[*other].ended.0 < zone.began.0);
         let other = latest[ended_before].into_iter().flatten().find(|other| *other != block);
         if let Some(other) = other.map(|other| zones[other]).filter(|other| zone.ended.0 < other.began.0) {
-            return Err([zone.ended, zone.began, other.ended, other.began]
-                .into_iter()
-                .filter_map(|(_, index)| index)
-                .collect());
+            let ends = [zone.ended, zone.began, other.ended, other.began];
+            return Err(ends.into_iter().filter_map(|(_, index)| index).collect());
         }
     }
     order.sort_by_cached_key(|block| zones[*block].ended.0.min(zones[*block].began.0));

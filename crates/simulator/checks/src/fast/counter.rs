@@ -1,7 +1,7 @@
 //! A single counter that is only incremented by 1, so a read reveals how many increments it saw and their origin does
 //! not matter.
 
-use super::verdict::FastVerdict;
+use super::FastVerdict;
 use crate::{Call, Case, Model, Object, Operation, Value};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
@@ -30,23 +30,16 @@ pub(super) fn check(case: Case<'_>, model: Model) -> Option<FastVerdict> {
     if !operations.iter().all(|operation| is_simple(operation) && operation.key == operations[0].key) {
         return None;
     }
-    let valid = || Some(FastVerdict::Valid(Vec::new()));
+    let total = || total_order(operations, *initial);
+    let each_process = |model| check_each_process(operations, *initial, model).map(|()| Vec::new());
     match model {
-        Model::Sequential => {
-            Some(total_order(operations, *initial).map_or_else(FastVerdict::Invalid, FastVerdict::Valid))
-        }
-        Model::Pram | Model::ReadYourWrites | Model::MonotonicReads => Some(
-            check_each_process(operations, *initial, model)
-                .map_or_else(FastVerdict::Invalid, |()| FastVerdict::Valid(Vec::new())),
-        ),
+        Model::Sequential => Some(total()),
+        Model::Pram | Model::ReadYourWrites | Model::MonotonicReads => Some(each_process(model)),
+        Model::Causal if let Err(conflict) = each_process(Model::Pram) => Some(Err(conflict)),
         // Causality depends on which increments were seen, but a total order is a valid view for every process
         // regardless.
-        Model::Causal => match check_each_process(operations, *initial, Model::Pram) {
-            Err(conflict) => Some(FastVerdict::Invalid(conflict)),
-            Ok(()) => total_order(operations, *initial).ok().and_then(|_| valid()),
-        },
-        Model::WritesFollowReads => total_order(operations, *initial).ok().and_then(|_| valid()),
-        Model::MonotonicWrites => check_each_process(operations, *initial, Model::Pram).ok().and_then(|()| valid()),
+        Model::Causal | Model::WritesFollowReads => total().is_ok().then_some(Ok(Vec::new())),
+        Model::MonotonicWrites => each_process(Model::Pram).ok().map(Ok),
         Model::Linearizable
         | Model::Eventual
         | Model::StrictSerializable
@@ -68,13 +61,11 @@ fn seen(operation: &Operation, initial: i64) -> Option<i64> {
 /// Checks each process's reads against its own increments and the number of increments by others.
 fn check_each_process(operations: &[Operation], initial: i64, model: Model) -> Result<(), Vec<usize>> {
     let adds = |operation: &&Operation| operation.call != Call::Read;
-    let count =
-        |operations: &mut dyn Iterator<Item = &Operation>| i64::try_from(operations.count()).unwrap_or(i64::MAX);
-    let all = count(&mut operations.iter().filter(adds));
     let mut by_process: BTreeMap<u64, i64> = BTreeMap::new();
     for operation in operations.iter().filter(adds) {
         *by_process.entry(operation.process).or_default() += 1;
     }
+    let all: i64 = by_process.values().sum();
     let mut processes: BTreeMap<u64, Own> = BTreeMap::new();
     for (index, operation) in operations.iter().enumerate() {
         let own = processes.entry(operation.process).or_default();

@@ -107,6 +107,13 @@ impl GrowOnly {
         self.entries.iter().enumerate().filter(move |(_, entry)| is_read(entry)).map(|(index, _)| index)
     }
 
+    /// Returns those reads, grouped by process.
+    pub(super) fn reads_by_process(&self) -> Vec<Vec<usize>> {
+        let mut reads = vec![Vec::new(); self.processes];
+        self.reads().for_each(|read| reads[self.entries[read].process].push(read));
+        reads
+    }
+
     /// Returns the operations that `read` observed, or a conflict if nothing explains its result.
     pub(super) fn seen(&self, read: usize) -> Result<&[usize], Vec<usize>> {
         match &self.entries[read].access {
@@ -118,12 +125,8 @@ impl GrowOnly {
 
     /// Calls `visit(writer, read)` for each member that a process sees for the first time.
     pub(super) fn visit_first_reads(&self, mut visit: impl FnMut(usize, usize)) -> Result<(), Vec<usize>> {
-        let mut reads: Vec<Vec<usize>> = vec![Vec::new(); self.processes];
-        for read in self.reads() {
-            reads[self.entries[read].process].push(read);
-        }
         let mut seen_by = vec![usize::MAX; self.entries.len()];
-        for (process, reads) in reads.iter().enumerate() {
+        for (process, reads) in self.reads_by_process().iter().enumerate() {
             for read in reads {
                 for by in self.seen(*read)? {
                     if std::mem::replace(&mut seen_by[*by], process) != process {

@@ -3,13 +3,11 @@
 //! Reads that share an order see a growing state, and the members by which two consecutive reads differ were added
 //! between them. An order therefore exists unless these constraints form a cycle.
 
+use super::Conflict;
 use super::graph::{EdgeKind, Graph, narrow};
 use super::grow_only::{Access, GrowOnly, SetOperation};
 use crate::Budget;
 use std::collections::BTreeMap;
-
-/// A set of conflicting operations.
-type Conflict = Vec<usize>;
 
 /// Returns a linearization, or a conflict.
 pub(super) fn linearizable(history: &GrowOnly) -> Result<Vec<usize>, Conflict> {
@@ -68,10 +66,7 @@ pub(super) fn program_order<K: Ord>(history: &GrowOnly, kind: impl Fn(&SetOperat
 
 /// Checks that each process's reads have an order consistent with `graph`.
 fn check_views(history: &GrowOnly, graph: &Graph, budget: &mut Budget<'_>) -> Option<Result<(), Conflict>> {
-    let mut reads: Vec<Vec<usize>> = vec![Vec::new(); history.processes];
-    for read in history.reads() {
-        reads[history.entries[read].process].push(read);
-    }
+    let mut reads = history.reads_by_process();
     reads.retain(|reads| !reads.is_empty());
     // Check processes in groups, and split a group only if it has no common order.
     let mut open = vec![reads.as_slice()];

@@ -2,12 +2,9 @@
 
 use super::graph::{EdgeKind, Graph, narrow};
 use super::grow_only::{Access, GrowOnly};
-use super::grow_only_orders;
+use super::{Conflict, grow_only_orders};
 use crate::Budget;
 use std::collections::BTreeMap;
-
-/// A set of conflicting operations.
-type Conflict = Vec<usize>;
 
 /// The successful additions, grouped into one line per process and object, in program order.
 struct Lines {
@@ -158,11 +155,8 @@ impl ReadOrder {
             let is_read = matches!(entry.access, Access::Saw(_) | Access::SawGarbage);
             let before = last[entry.process];
             if let Some(read) = before {
-                graph.add(
-                    count + read,
-                    if is_read { count + index } else { index },
-                    EdgeKind::Process(narrow(entry.process)),
-                );
+                let node = if is_read { count + index } else { index };
+                graph.add(count + read, node, EdgeKind::Process(narrow(entry.process)));
             }
             if is_read {
                 last[entry.process] = Some(index);
@@ -228,11 +222,8 @@ impl ReadOrder {
         for read in chain {
             let (last, missing, by) = needed[*read];
             if last > history.seen(*read)?.len() {
-                let all = self
-                    .operations_between(missing, by)
-                    .chain(self.operations_between(by, count + *read))
-                    .chain([*read]);
-                return Err(all.collect());
+                let path = self.operations_between(missing, by).chain(self.operations_between(by, count + *read));
+                return Err(path.chain([*read]).collect());
             }
         }
         for by in history.seen(*longest)?.iter().filter(|_| history.is_list) {

@@ -12,11 +12,16 @@ mod grow_only_sessions;
 mod multi_register;
 mod queue;
 mod register;
-mod verdict;
 mod views;
 
-pub(crate) use verdict::FastVerdict;
+/// A set of operations that conflict, or are involved in a conflict.
+type Conflict = Vec<usize>;
 
+/// The verdict of a fast path: a total order as history indices, which is empty if the model has none, or operations
+/// that alone violate the model.
+pub(crate) type FastVerdict = Result<Vec<usize>, Conflict>;
+
+use crate::search::conflict::shrink_conflict;
 use crate::{Budget, Case, Model, Object};
 use grow_only::GrowOnly;
 use queue::Queues;
@@ -41,29 +46,26 @@ pub(crate) fn check_fast(case: Case<'_>, model: Model, budget: &mut Budget<'_>) 
         }
         match check(register, model)? {
             Ok(order) => orders.push(order),
-            Err(hint) => {
-                return shrink(register, hint, budget, |subset, _| check(subset, model)).map(FastVerdict::Invalid);
-            }
+            Err(hint) => return shrink(register, hint, budget, |subset, _| check(subset, model)).map(Err),
         }
     }
     match (model, orders.as_slice()) {
-        (_, [order]) => Some(FastVerdict::Valid(order.iter().map(|index| registers[0].entries[*index].id).collect())),
+        (_, [order]) => Some(Ok(order.iter().map(|index| registers[0].entries[*index].id).collect())),
         // These models place no constraints across registers.
-        (Model::ReadYourWrites | Model::MonotonicReads, _) => Some(FastVerdict::Valid(Vec::new())),
-        (Model::Linearizable, _) => Some(FastVerdict::Valid(merge_linearizations(&registers, &orders))),
+        (Model::ReadYourWrites | Model::MonotonicReads, _) => Some(Ok(Vec::new())),
+        (Model::Linearizable, _) => Some(Ok(merge_linearizations(&registers, &orders))),
         (_, _) => {
             let all = Register::merge(case, &registers);
             match check_merged(&all, model, budget)? {
-                Ok(order) => Some(FastVerdict::Valid(order.into_iter().map(|index| all.entries[index].id).collect())),
-                Err(hint) => shrink(&all, hint, budget, |subset, budget| check_merged(subset, model, budget))
-                    .map(FastVerdict::Invalid),
+                Ok(order) => Some(Ok(order.into_iter().map(|index| all.entries[index].id).collect())),
+                Err(hint) => shrink(&all, hint, budget, |subset, budget| check_merged(subset, model, budget)).map(Err),
             }
         }
     }
 }
 
 /// Checks several registers together, each of which satisfies the model by itself.
-fn check_merged(all: &Register, model: Model, budget: &mut Budget<'_>) -> Option<Result<Vec<usize>, Vec<usize>>> {
+fn check_merged(all: &Register, model: Model, budget: &mut Budget<'_>) -> Option<FastVerdict> {
     let without_order = |result: Result<(), Vec<usize>>| result.map(|()| Vec::new());
     match model {
         Model::Sequential => multi_register::sequential(all, budget),
@@ -85,7 +87,7 @@ fn check_merged(all: &Register, model: Model, budget: &mut Budget<'_>) -> Option
 /// Checks grow-only lists and sets.
 fn check_grow_only(history: &GrowOnly, model: Model, budget: &mut Budget<'_>) -> Option<FastVerdict> {
     let without_order = |result: Result<(), Vec<usize>>| result.map(|()| Vec::new());
-    let result = match model {
+    Some(match model {
         Model::Linearizable => grow_only_orders::linearizable(history),
         Model::Sequential => grow_only_orders::sequential(history),
         Model::Causal => without_order(grow_only_orders::causal(history, budget)?),
@@ -100,13 +102,12 @@ fn check_grow_only(history: &GrowOnly, model: Model, budget: &mut Budget<'_>) ->
         | Model::SnapshotIsolation
         | Model::ReadCommitted
         | Model::ReadUncommitted => return None,
-    };
-    Some(result.map_or_else(FastVerdict::Invalid, FastVerdict::Valid))
+    })
 }
 
 /// Checks one register. Returns a total order of the entries (empty if the model has none), or entries involved in a
 /// violation. Returns `None` if there is no fast path for the model.
-fn check(register: &Register, model: Model) -> Option<Result<Vec<usize>, Vec<usize>>> {
+fn check(register: &Register, model: Model) -> Option<FastVerdict> {
     let from_view = |result: Result<(), usize>| Some(result.map(|()| Vec::new()).map_err(|offender| vec![offender]));
     match model {
         Model::Linearizable => Some(blocks::linearizable(register)),
@@ -159,7 +160,7 @@ fn shrink(
     register: &Register,
     hint: Vec<usize>,
     budget: &mut Budget<'_>,
-    check: impl Fn(&Register, &mut Budget<'_>) -> Option<Result<Vec<usize>, Vec<usize>>>,
+    check: impl Fn(&Register, &mut Budget<'_>) -> Option<FastVerdict>,
 ) -> Option<Vec<usize>> {
     let violates =
         |chosen: &[usize], budget: &mut Budget<'_>| matches!(check(&register.only(chosen), budget), Some(Err(_)));
@@ -174,19 +175,8 @@ fn shrink(
         chosen = (last.saturating_sub(reach)..register.entries.len().min(last + reach)).collect();
         reach *= 4;
     }
-    let mut size = chosen.len().div_ceil(2);
-    while size > 0 && budget.wants_conflict() && budget.has_time() {
-        let mut end = chosen.len();
-        // Try the latest operations first, because a conflict is detected at its last one.
-        while end > 0 && budget.has_time() {
-            let start = end.saturating_sub(size);
-            let smaller: Vec<usize> = chosen[..start].iter().chain(&chosen[end..]).copied().collect();
-            if violates(&smaller, budget) {
-                chosen = smaller;
-            }
-            end = start;
-        }
-        size = if size == 1 { 0 } else { size.div_ceil(2) };
+    if budget.wants_conflict() {
+        chosen = shrink_conflict(chosen, budget, violates);
     }
     Some(register.with_witnesses(&chosen).into_iter().map(|index| register.entries[index].id).collect())
 }

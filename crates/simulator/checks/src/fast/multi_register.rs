@@ -5,15 +5,13 @@
 //! Hamza 2017). A total order may still not exist, and finding one is intractable in general (Gibbons and Korach 1997).
 //! One greedy order is tried, and if it fails the result is undecided.
 
+use super::Conflict;
 use super::clocks::{Clocks, Row};
 use super::graph::{EdgeKind, Graph, narrow};
 use super::register::{Observed, Register, RegisterOperation};
 use crate::Budget;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
-
-/// Operations that conflict, or are involved in a conflict.
-type Conflict = Vec<usize>;
 
 /// Maximum number of saturation rounds.
 const ROUNDS_MAX: usize = 100;
@@ -195,13 +193,11 @@ impl<'r> Order<'r> {
         let entries = &self.register.entries;
         let mut after: Vec<Vec<usize>> = vec![Vec::new(); entries.len()];
         let mut waits_for = vec![0_usize; entries.len()];
-        self.clocks
-            .graph
-            .order_visiting(|first, second| {
-                after[first].push(second);
-                waits_for[second] += 1;
-            })
-            .ok()?;
+        let visit = |first: usize, second: usize| {
+            after[first].push(second);
+            waits_for[second] += 1;
+        };
+        self.clocks.graph.order_visiting(visit).ok()?;
         // The number of pending reads of each write; below, each register's last write and its blocked writes.
         let mut unread = vec![0_usize; entries.len()];
         for entry in entries {

@@ -5,7 +5,7 @@
 
 use super::clocks::{Clocks, Row};
 use super::graph::{EdgeKind, Graph, narrow};
-use super::verdict::FastVerdict;
+use super::{Conflict, FastVerdict};
 use crate::{Budget, Call, CallOutcome, Case, Model, Object, Value};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap, VecDeque};
@@ -41,9 +41,6 @@ pub(super) struct Queues {
     /// Operations that no total order explains: a value was dequeued twice or never enqueued.
     violation: Option<Conflict>,
 }
-
-/// A set of conflicting operations.
-type Conflict = Vec<usize>;
 
 /// Maximum number of saturation rounds.
 const ROUNDS_MAX: usize = 100;
@@ -140,34 +137,22 @@ impl Entry {
 
 /// Checks queues. Returns `None` if the fast path cannot decide.
 pub(super) fn check(queues: &Queues, model: Model, budget: &mut Budget<'_>) -> Option<FastVerdict> {
-    let graph = match model {
-        Model::Linearizable => {
-            let spans: Vec<(u32, u32)> = queues.entries.iter().map(|entry| entry.span).collect();
-            Graph::in_real_time(&spans)
-        }
-        Model::Eventual
-        | Model::StrictSerializable
-        | Model::Serializable
-        | Model::SnapshotIsolation
-        | Model::ReadCommitted
-        | Model::ReadUncommitted => return None,
-        Model::Sequential
-        | Model::Causal
-        | Model::Pram
-        | Model::ReadYourWrites
-        | Model::MonotonicReads
-        | Model::MonotonicWrites
-        | Model::WritesFollowReads => queues.program_order(),
+    let graph = if model == Model::Linearizable {
+        Graph::in_real_time(&queues.entries.iter().map(|entry| entry.span).collect::<Vec<_>>())
+    } else if Model::Sequential.is_at_least(model) {
+        queues.program_order()
+    } else {
+        return None;
     };
     if let Some(conflict) = &queues.violation {
         let needs_total_order = matches!(model, Model::Linearizable | Model::Sequential);
-        return needs_total_order.then(|| FastVerdict::Invalid(conflict.clone()));
+        return needs_total_order.then(|| Err(conflict.clone()));
     }
     let mut order = Order::new(queues, graph)?;
     let to_ids = |indices: Vec<usize>| indices.into_iter().map(|index| queues.entries[index].id).collect();
     match (order.saturate(budget)?, model) {
-        (Ok(()), _) => order.execute().map(|order| FastVerdict::Valid(to_ids(order))),
-        (Err(conflict), Model::Linearizable | Model::Sequential) => Some(FastVerdict::Invalid(to_ids(conflict))),
+        (Ok(()), _) => order.execute().map(|order| Ok(to_ids(order))),
+        (Err(conflict), Model::Linearizable | Model::Sequential) => Some(Err(to_ids(conflict))),
         // Each process may still have a valid view of its own.
         (Err(_), _) => None,
     }

@@ -1,5 +1,6 @@
 //! Registers with unique values, where each read can be traced to its write.
 
+use crate::eventual::last_reads::by_key;
 use crate::{Call, CallOutcome, Case, Object, Operation, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -48,11 +49,7 @@ pub(super) fn registers(case: Case<'_>) -> Option<Vec<Register>> {
     if !matches!(case.object, Object::Register | Object::CasRegister | Object::KeyValue) {
         return None;
     }
-    let mut by_key: BTreeMap<&Value, Vec<(usize, &Operation)>> = BTreeMap::new();
-    for (index, operation) in case.history.operations().iter().enumerate() {
-        by_key.entry(&operation.key).or_default().push((index, operation));
-    }
-    by_key.values().map(|key_operations| register(case.initial, key_operations)).collect()
+    by_key(case.history.operations()).values().map(|key_operations| register(case.initial, key_operations)).collect()
 }
 
 /// Returns the value that an operation reads and the value that it writes, or `None` if the fast path does not support
@@ -147,16 +144,11 @@ fn register(initial: &Value, operations: &[(usize, &Operation)]) -> Option<Regis
     }
     let register = Register { entries, processes: processes.len() };
     // An operation with a known outcome took effect, and so did the write that it observed.
-    let mut has_happened: Vec<bool> = register.entries.iter().map(|entry| entry.is_known).collect();
-    if has_happened.iter().all(|has_happened| *has_happened) {
+    if register.entries.iter().all(|entry| entry.is_known) {
         return Some(register);
     }
-    let known: Vec<usize> = (0..has_happened.len()).filter(|index| has_happened[*index]).collect();
-    for index in register.with_sources(&known) {
-        has_happened[index] = true;
-    }
-    let happened: Vec<usize> = (0..has_happened.len()).filter(|index| has_happened[*index]).collect();
-    Some(register.only(&happened))
+    let known: Vec<usize> = (0..operations.len()).filter(|index| register.entries[*index].is_known).collect();
+    Some(register.only(&known))
 }
 
 impl Register {

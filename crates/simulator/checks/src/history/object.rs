@@ -174,25 +174,15 @@ impl Object {
         if seen == state {
             return true;
         }
-        match self {
-            Self::ListAppend | Self::Set if matches!(seen, Value::Nil | Value::List(_) | Value::Set(_)) => {
-                let (seen, state): (Vec<_>, Vec<_>) = (seen.members().collect(), state.members().collect());
-                if self == Self::ListAppend {
-                    return seen == state;
-                }
-                let distinct: BTreeSet<_> = seen.iter().collect();
-                distinct.len() == seen.len() && distinct == state.iter().collect()
-            }
-            Self::Register
-            | Self::CasRegister
-            | Self::KeyValue
-            | Self::ListAppend
-            | Self::Set
-            | Self::Counter
-            | Self::Queue
-            | Self::Lock
-            | Self::Transactions => false,
+        if !matches!((self, seen), (Self::ListAppend | Self::Set, Value::Nil | Value::List(_) | Value::Set(_))) {
+            return false;
         }
+        let (seen, state): (Vec<_>, Vec<_>) = (seen.members().collect(), state.members().collect());
+        if self == Self::ListAppend {
+            return seen == state;
+        }
+        let distinct: BTreeSet<_> = seen.iter().collect();
+        distinct.len() == seen.len() && distinct == state.iter().collect()
     }
 }
 

@@ -34,6 +34,13 @@ pub enum Call {
     Transaction(Rc<[Action]>),
 }
 
+impl Call {
+    /// Returns the value with which it replaces a register's state, if it does.
+    pub(crate) fn new_value(&self) -> Option<&Value> {
+        if let Self::Write(value) | Self::CompareAndSet(_, value) = self { Some(value) } else { None }
+    }
+}
+
 /// The outcome of an operation as its client knows it. Failed operations are kept apart, in
 /// [`History::aborted`](crate::History::aborted).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -81,24 +88,19 @@ impl Operation {
 
     /// Returns whether the operation leaves every object unchanged.
     pub fn is_read_only(&self) -> bool {
-        match (&self.call, &self.outcome) {
-            (Call::Read | Call::Contains(_), _)
-            | (Call::CompareAndSet(..), CallOutcome::Ok(Value::Bool(false)))
-            | (Call::Dequeue, CallOutcome::Ok(Value::Nil)) => true,
-            (Call::Transaction(actions), _) => actions.iter().all(|action| matches!(action, Action::Read(_))),
-            (
-                Call::Write(_)
-                | Call::CompareAndSet(..)
-                | Call::Append(_)
-                | Call::Add(_)
-                | Call::Remove(_)
-                | Call::Increment(_)
-                | Call::Enqueue(_)
-                | Call::Dequeue
-                | Call::Acquire
-                | Call::Release,
-                _,
-            ) => false,
+        match &self.call {
+            Call::Read | Call::Contains(_) => true,
+            Call::CompareAndSet(..) => matches!(self.outcome, CallOutcome::Ok(Value::Bool(false))),
+            Call::Dequeue => matches!(self.outcome, CallOutcome::Ok(Value::Nil)),
+            Call::Transaction(actions) => actions.iter().all(|action| matches!(action, Action::Read(_))),
+            Call::Write(_)
+            | Call::Append(_)
+            | Call::Add(_)
+            | Call::Remove(_)
+            | Call::Increment(_)
+            | Call::Enqueue(_)
+            | Call::Acquire
+            | Call::Release => false,
         }
     }
 

@@ -31,8 +31,7 @@ impl History {
     pub fn failed_source(&self, read: &Operation) -> Option<&Operation> {
         let value = read.returned().filter(|_| read.call == Call::Read)?;
         let is_source = |other: &&Operation| {
-            let is_value = matches!(&other.call, Call::Write(new) | Call::CompareAndSet(_, new) if new == value);
-            is_value && other.key == read.key && other.invoked < read.ended
+            other.call.new_value() == Some(value) && other.key == read.key && other.invoked < read.ended
         };
         let mut sources = self.aborted.iter().filter(is_source);
         sources.next().filter(|_| sources.next().is_none() && !self.operations.iter().any(|other| is_source(&other)))

@@ -103,13 +103,7 @@ pub(crate) fn is_value(current: Option<&Value>, value: &Value) -> bool {
 /// Returns the value of `key` in `state`.
 fn value_of<'s>(state: &'s Value, key: &Value) -> Option<&'s Value> {
     let Value::List(pairs) = state else { return None };
-    pairs.iter().filter_map(pair).find(|(current, _)| *current == key).map(|(_, value)| value)
-}
-
-fn pair(member: &Value) -> Option<(&Value, &Value)> {
-    let Value::List(pair) = member else { return None };
-    let [key, value] = &**pair else { return None };
-    Some((key, value))
+    pairs.iter().filter_map(Value::as_pair).find(|(current, _)| *current == key).map(|(_, value)| value)
 }
 
 /// Returns `state` with the `changed` keys updated. The other pairs are shared, not copied.
@@ -117,7 +111,7 @@ fn with(state: &Value, changed: BTreeMap<&Value, Value>) -> Value {
     if changed.is_empty() {
         return state.clone();
     }
-    let pairs = state.members().filter_map(|member| Some((pair(member)?.0, member.clone())));
+    let pairs = state.members().filter_map(|member| Some((member.as_pair()?.0, member.clone())));
     let mut pairs: BTreeMap<&Value, Value> = pairs.collect();
     for (key, value) in changed {
         if is_empty_value(&value) {

@@ -46,6 +46,12 @@ impl Value {
             Self::Nil | Self::Bool(_) | Self::Number(_) | Self::Text(_) => Box::new(std::iter::empty()),
         }
     }
+
+    /// Returns the members of a list of two.
+    pub fn as_pair(&self) -> Option<(&Self, &Self)> {
+        let Self::List(list) = self else { return None };
+        if let [first, second] = &**list { Some((first, second)) } else { None }
+    }
 }
 
 impl From<i64> for Value {

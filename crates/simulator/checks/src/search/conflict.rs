@@ -18,7 +18,7 @@ const TOTAL_STEPS: u64 = 300_000;
 pub(crate) fn solve(problem: &Problem<'_>, budget: &mut Budget<'_>) -> SearchResult {
     let mut problem = problem.clone();
     saturate(&mut problem, budget);
-    search(&problem, budget)
+    search(&problem, &[], budget)
 }
 
 /// Returns a minimal conflict of an unsolvable problem, as indices into the history.
@@ -34,7 +34,7 @@ pub(crate) fn conflict(problem: &Problem<'_>, reached: &[usize], budget: &Budget
     let reached = BitSet::with_members(count, reached.iter().copied());
     let strict =
         if contradicts(problem, &reached, &mut budget) { reached } else { BitSet::with_members(count, 0..count) };
-    minimize(problem, strict, &mut budget)
+    minimize(problem, &strict, &mut budget)
 }
 
 /// Minimises the `claimed` conflict. Returns it unchanged if the search cannot confirm it.
@@ -42,30 +42,38 @@ pub(crate) fn minimize_claimed(problem: &Problem<'_>, claimed: &[usize], budget:
     let mut budget = budget.for_conflict(TOTAL_STEPS);
     let indices = problem.items.iter().enumerate().filter(|(_, item)| claimed.contains(&item.id));
     let strict = BitSet::with_members(problem.items.len(), indices.map(|(index, _)| index));
-    if contradicts(problem, &strict, &mut budget) { minimize(problem, strict, &mut budget) } else { claimed.to_vec() }
+    if contradicts(problem, &strict, &mut budget) { minimize(problem, &strict, &mut budget) } else { claimed.to_vec() }
 }
 
 /// Minimises the conflicting items in `strict`, and returns their indices in the history.
-fn minimize(problem: &Problem<'_>, mut strict: BitSet, budget: &mut Budget<'_>) -> Vec<usize> {
-    let mut size = strict.iter().count().div_ceil(2);
+fn minimize(problem: &Problem<'_>, strict: &BitSet, budget: &mut Budget<'_>) -> Vec<usize> {
+    let minimal = shrink_conflict(strict.iter().collect(), budget, |items, budget| {
+        contradicts(problem, &BitSet::with_members(problem.items.len(), items.iter().copied()), budget)
+    });
+    minimal.into_iter().map(|item| problem.items[item].id).collect()
+}
+
+/// Shrinks `chosen` to a minimal subset for which `contradicts` still holds, or until the budget runs out.
+pub(crate) fn shrink_conflict(
+    mut chosen: Vec<usize>,
+    budget: &mut Budget<'_>,
+    contradicts: impl Fn(&[usize], &mut Budget<'_>) -> bool,
+) -> Vec<usize> {
+    let mut size = chosen.len().div_ceil(2);
     while size > 0 && budget.has_time() {
-        let items: Vec<usize> = strict.iter().collect();
-        // Try the latest operations first, because a conflict is detected at its last operation.
-        for chunk in items.rchunks(size) {
-            if !budget.has_time() {
-                break;
+        let mut end = chosen.len();
+        // Try the latest operations first, because a conflict is detected at its last one.
+        while end > 0 && budget.has_time() {
+            let start = end.saturating_sub(size);
+            let smaller = [&chosen[..start], &chosen[end..]].concat();
+            if contradicts(&smaller, budget) {
+                chosen = smaller;
             }
-            let mut smaller = strict.clone();
-            for item in chunk {
-                smaller.remove(*item);
-            }
-            if contradicts(problem, &smaller, budget) {
-                strict = smaller;
-            }
+            end = start;
         }
         size = if size == 1 { 0 } else { size.div_ceil(2) };
     }
-    strict.iter().map(|item| problem.items[item].id).collect()
+    chosen
 }
 
 fn contradicts(problem: &Problem<'_>, strict: &BitSet, budget: &mut Budget<'_>) -> bool {

@@ -27,13 +27,9 @@ pub(crate) enum SearchResult {
     OutOfBudget,
 }
 
-/// Searches for a valid order of the items of `problem`.
-pub(crate) fn search(problem: &Problem<'_>, budget: &mut Budget<'_>) -> SearchResult {
-    search_excluding(problem, &[], budget)
-}
-
-/// Searches for a valid order in which each checked read without a result returns none of the `excluded` values.
-pub(crate) fn search_excluding(problem: &Problem<'_>, excluded: &[Value], budget: &mut Budget<'_>) -> SearchResult {
+/// Searches for a valid order of the items of `problem`. A checked read without a result may return any value but the
+/// `excluded` ones.
+pub(crate) fn search(problem: &Problem<'_>, excluded: &[Value], budget: &mut Budget<'_>) -> SearchResult {
     Search::new(problem, excluded).run(budget)
 }
 
@@ -76,6 +72,7 @@ struct Search<'t, 'h> {
 }
 
 /// The reads of a grow-only object, smallest result first.
+#[derive(Clone, Default)]
 struct PendingReads {
     reads: Vec<usize>,
     /// Each read's index in `reads`.
@@ -360,8 +357,7 @@ fn grow_only_reads(problem: &Problem<'_>) -> Vec<PendingReads> {
     for item in &problem.items {
         grows[item.cell] &= Object::is_grow_only(&item.operation.call);
     }
-    let mut pending_reads: Vec<PendingReads> =
-        grows.iter().map(|_| PendingReads { reads: Vec::new(), index: BTreeMap::new(), first: 0 }).collect();
+    let mut pending_reads = vec![PendingReads::default(); problem.cells];
     for (index, item) in problem.items.iter().enumerate() {
         if grows[item.cell] && item.role == Role::Checked && item.operation.call == Call::Read {
             pending_reads[item.cell].reads.push(index);

@@ -3,7 +3,7 @@
 //! [`models`] reduces each consistency model to one or more ordering problems ([`problem`]). [`saturate`] adds implied
 //! constraints, [`dfs`] searches, and [`conflict`] shrinks an unsolvable problem to a minimal conflict.
 
-mod conflict;
+pub(crate) mod conflict;
 mod demands;
 mod dfs;
 mod footprint;

@@ -2,7 +2,7 @@
 //! results?
 
 use crate::bitset::BitSet;
-use crate::{CallOutcome, Object, Operation, Value};
+use crate::{CallOutcome, Case, Object, Operation, Value};
 
 /// One operation in a problem.
 #[derive(Clone, Copy, Debug)]
@@ -101,13 +101,7 @@ impl Relation {
     /// Returns the real-time order of `items`. It is already transitive, because no operation completes before its
     /// invocation.
     pub(crate) fn in_real_time(items: &[Item<'_>]) -> Self {
-        let mut relation = Self::new(items.len());
-        for (before, item) in relation.0.iter_mut().zip(items) {
-            for (earlier, _) in items.iter().enumerate().filter(|(_, other)| other.until < item.since) {
-                before.insert(earlier);
-            }
-        }
-        relation
+        Self::from_transitive(items.len(), |first, second| items[first].until < items[second].since)
     }
 
     /// Returns the pairs that satisfy `precedes`, which must be transitive.
@@ -157,19 +151,16 @@ impl Relation {
 
     /// Restricts the relation to the `chosen` items, renumbered in that order.
     pub(crate) fn among(&self, chosen: &[usize]) -> Self {
-        let mut relation = Self::new(chosen.len());
-        for (successor, item) in chosen.iter().enumerate() {
-            for (earlier, other) in chosen.iter().enumerate() {
-                if self.has(*other, *item) {
-                    relation.0[successor].insert(earlier);
-                }
-            }
-        }
-        relation
+        Self::from_transitive(chosen.len(), |first, second| self.has(chosen[first], chosen[second]))
     }
 }
 
 impl<'h> Problem<'h> {
+    /// Creates a problem whose items access one object. For transactions, that is all keys.
+    pub(crate) fn of_one_object(case: Case<'_>, items: Vec<Item<'h>>, order: Order) -> Self {
+        Self { object: case.object, initial: case.initial.clone(), items, order, cells: 1 }
+    }
+
     /// Creates a problem from some operations of a history, constrained by a `relation` over the whole history.
     pub(crate) fn ordered(object: Object, initial: &Value, items: Vec<Item<'h>>, relation: &Relation) -> Self {
         let ids: Vec<usize> = items.iter().map(|item| item.id).collect();

@@ -30,32 +30,17 @@ pub(crate) fn relax<'h>(problem: &Problem<'h>, strict: &BitSet) -> Problem<'h> {
             Order::Before(among)
         }
     };
-    Problem {
-        object: problem.object,
-        initial: problem.initial.clone(),
-        items: items.collect(),
-        order,
-        cells: problem.cells,
-    }
+    Problem { initial: problem.initial.clone(), items: items.collect(), order, ..*problem }
 }
 
 /// Returns the items outside `strict` that may affect those in it.
 fn relevant_items(problem: &Problem<'_>, strict: &BitSet) -> BitSet {
-    match problem.object {
-        Object::Transactions => demands::relevant_transactions(problem, strict),
-        Object::Register
-        | Object::CasRegister
-        | Object::KeyValue
-        | Object::ListAppend
-        | Object::Set
-        | Object::Counter
-        | Object::Queue
-        | Object::Lock => {
-            let needed = Needed::new(problem, strict);
-            let count = problem.items.len();
-            BitSet::with_members(count, (0..count).filter(|item| !strict.has(*item) && needed.has(problem, *item)))
-        }
+    if problem.object == Object::Transactions {
+        return demands::relevant_transactions(problem, strict);
     }
+    let needed = Needed::new(problem, strict);
+    let count = problem.items.len();
+    BitSet::with_members(count, (0..count).filter(|item| !strict.has(*item) && needed.has(problem, *item)))
 }
 
 /// The values that the results of the strict items may depend on.

@@ -93,8 +93,7 @@ fn read(problem: &Problem<'_>, reader: usize) -> Option<Read> {
     };
     let mut sources = (0..problem.items.len()).filter(|other| {
         let other = &problem.items[*other];
-        let (Call::Write(left) | Call::CompareAndSet(_, left)) = &other.operation.call else { return false };
-        other.cell == item.cell && left == seen && !other.operation.is_read_only()
+        other.cell == item.cell && other.operation.call.new_value() == Some(seen) && !other.operation.is_read_only()
     });
     let first = sources.next();
     let is_initial = *seen == problem.initial;

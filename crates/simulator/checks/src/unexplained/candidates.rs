@@ -74,11 +74,7 @@ fn written(initial: &Value, mut related: Vec<&Operation>, read: &Operation, mode
         related.retain(|write| latest.is_none_or(|latest| write.ended > latest));
     }
     related.sort_by_cached_key(|write| write.invoked.abs_diff(read.invoked));
-    let values = related.iter().filter_map(|write| match &write.call {
-        Call::Write(value) | Call::CompareAndSet(_, value) => Some(value),
-        _ => None,
-    });
-    values.chain([initial]).cloned().collect()
+    related.iter().filter_map(|write| write.call.new_value()).chain([initial]).cloned().collect()
 }
 
 /// Returns nil and the values that may still be in a queue, the oldest first.

@@ -17,7 +17,7 @@ pub(crate) fn reads(operations: &[Operation<'_>], initial: &Value) -> Result<Rc<
     for operation in operations {
         if operation.is_read() {
             let seen = operation.returned().into_iter().flat_map(Value::members);
-            accounts.extend(seen.filter_map(pair).map(|(account, _)| account.clone()));
+            accounts.extend(seen.filter_map(Value::as_pair).map(|(account, _)| account.clone()));
         } else if let Ok((from, to, _)) = transfer(operation) {
             accounts.extend([from, to]);
         }
@@ -36,7 +36,7 @@ pub(crate) fn call(operation: &Operation<'_>, reads: &Rc<[Action]>) -> Result<(C
         return Ok((Call::Transaction(actions.into()), Value::list([])));
     }
     let balances: BTreeMap<&Value, &Value> = match operation.returned() {
-        Some(Value::List(pairs)) => pairs.iter().filter_map(pair).collect(),
+        Some(Value::List(pairs)) => pairs.iter().filter_map(Value::as_pair).collect(),
         Some(_) => return Err(operation.error(Message::new("bank.read"))),
         None if operation.kind() == Kind::Ok => return Err(operation.error(Message::new("bank.read"))),
         None => BTreeMap::new(),
@@ -48,17 +48,12 @@ pub(crate) fn call(operation: &Operation<'_>, reads: &Rc<[Action]>) -> Result<(C
 /// Parses the source account, target account and amount of a transfer.
 fn transfer(operation: &Operation<'_>) -> Result<(Value, Value, i64), ParseError> {
     let field = |name: &str| {
-        let found = operation.value.members().filter_map(pair).find(|(field, _)| **field == Value::text(name));
+        let found =
+            operation.value.members().filter_map(Value::as_pair).find(|(field, _)| **field == Value::text(name));
         found.map(|(_, value)| value.clone())
     };
     match (field("from"), field("to"), field("amount")) {
         (Some(from), Some(to), Some(Value::Number(amount))) => Ok((from, to, amount)),
         _ => Err(operation.error(Message::new("bank.transfer"))),
     }
-}
-
-fn pair(member: &Value) -> Option<(&Value, &Value)> {
-    let Value::List(pair) = member else { return None };
-    let [first, second] = &**pair else { return None };
-    Some((first, second))
 }

@@ -21,10 +21,10 @@ fn parse_call(operation: &Operation<'_>, object: Object) -> Result<Call, ParseEr
         None | Some("txn") if object == Object::Transactions => return transaction(operation),
         Some("read") => Call::Read,
         Some("write") => Call::Write(value()),
-        Some("cas") => match value() {
-            Value::List(pair) if pair.len() == 2 => Call::CompareAndSet(pair[0].clone(), pair[1].clone()),
-            _ => return Err(error("operation.cas")),
-        },
+        Some("cas") => {
+            let (expected, new) = operation.value.as_pair().ok_or_else(|| error("operation.cas"))?;
+            Call::CompareAndSet(expected.clone(), new.clone())
+        }
         Some("append") => Call::Append(value()),
         Some("add") if object == Object::Counter => match value() {
             Value::Number(by) => Call::Increment(by),

@@ -25,11 +25,7 @@ pub(super) fn given(initial: &Value, subject: Workload, operations: &[FileOperat
         Err(ParseError { place: None, sentence, concerns_initial: true })
     };
     // A map is given as a list of pairs.
-    let pair = |member: &Value| match member {
-        Value::List(pair) if pair.len() == 2 => Some((pair[0].clone(), pair[1].clone())),
-        _ => None,
-    };
-    let map: Option<BTreeMap<Value, Value>> = initial.members().map(pair).collect();
+    let map: Option<BTreeMap<&Value, &Value>> = initial.members().map(Value::as_pair).collect();
     let map = map.filter(|map| matches!(initial, Value::List(pairs) if pairs.len() == map.len()));
     match (subject.object(), initial, map) {
         (Object::Transactions, _, None) => error("initial.pairs"),

@@ -57,14 +57,9 @@ fn event(function: &str, has_killed: bool) -> Option<Event<'_>> {
         "reset-clock" | "reset" => Event::Ends(Some("clock")),
         "bump-clock" | "strobe-clock" | "bump" | "strobe" => Event::Begins("clock"),
         "kill" | "pause" | "isolate" | "partition" => Event::Begins(function),
-        other => match (other.strip_prefix("start-"), other.strip_prefix("stop-")) {
-            (Some(what), _) => Event::Begins(what),
-            (_, Some(what)) => Event::Ends(Some(what)),
-            (None, None) => match (other.strip_suffix("-start"), other.strip_suffix("-stop")) {
-                (Some(what), _) => Event::Begins(what),
-                (_, Some(what)) => Event::Ends(Some(what)),
-                (None, None) => return None,
-            },
-        },
+        _ if let Some(what) = function.strip_prefix("start-") => Event::Begins(what),
+        _ if let Some(what) = function.strip_prefix("stop-") => Event::Ends(Some(what)),
+        _ if let Some(what) = function.strip_suffix("-start") => Event::Begins(what),
+        _ => Event::Ends(Some(function.strip_suffix("-stop")?)),
     })
 }

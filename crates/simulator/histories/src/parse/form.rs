@@ -28,17 +28,7 @@ pub(crate) enum Form<'t> {
 impl Form<'_> {
     /// Returns the content of a string, keyword or symbol, without leading colons.
     pub(crate) fn word(&self) -> Option<&str> {
-        match self {
-            Self::Text(word) | Self::Word(word) => Some(word.trim_start_matches(':')),
-            Self::Nil
-            | Self::Bool(_)
-            | Self::Number(_)
-            | Self::Float(_)
-            | Self::OtherNumber(_)
-            | Self::List(_)
-            | Self::Set(_)
-            | Self::Map(_) => None,
-        }
+        if let Self::Text(word) | Self::Word(word) = self { Some(word.trim_start_matches(':')) } else { None }
     }
 
     /// Converts the form to a history value.

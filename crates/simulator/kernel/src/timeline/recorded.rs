@@ -1,7 +1,7 @@
 //! Read access to a [`Timeline`]'s branches, paths, steps and edits.
 
-use super::{BranchId, Timeline};
-use crate::journal::{Journal, StepRecord};
+use super::{Branch, BranchId, Timeline};
+use crate::journal::{Journal, OperationEvent, StepRecord};
 use crate::{Edit, Moment, StepId, Time};
 
 /// One branch's part of the path from the start of the run to a tip.
@@ -77,15 +77,22 @@ impl Timeline {
 
     /// Returns the path from the start of the run to the tip of a branch. Empty if there is no such branch.
     pub fn path_of(&self, branch: BranchId) -> Vec<Segment<'_>> {
-        let mut segments = Vec::new();
-        let mut next = self.tip_of(branch).map(|tip| (branch, tip.steps()));
-        while let Some((id, until)) = next {
-            let branch = &self.branches[id.0 as usize];
-            segments.push(Segment { journal: &branch.journal, until });
-            next = branch.parent;
-        }
-        segments.reverse();
-        segments
+        self.lineage(branch).map(|(branch, until)| Segment { journal: &branch.journal, until }).collect()
+    }
+
+    /// Iterates over the branches on the path to a branch's tip, each with the id one past its last step on that path.
+    fn lineage(&self, branch: BranchId) -> impl Iterator<Item = (&Branch, StepId)> {
+        let at = |(id, until): (BranchId, StepId)| (&self.branches[id.0 as usize], until);
+        let last = self.tip_of(branch).map(|tip| at((branch, tip.steps())));
+        let upwards: Vec<_> = std::iter::successors(last, |(branch, _)| branch.parent.map(at)).collect();
+        upwards.into_iter().rev()
+    }
+
+    /// Iterates in order over the invocations and completions on a branch's path that precede the step `before`.
+    pub fn operations_on(&self, branch: BranchId, before: StepId) -> impl DoubleEndedIterator<Item = &OperationEvent> {
+        self.path_of(branch)
+            .into_iter()
+            .flat_map(move |segment| segment.journal.operations_before(segment.until.min(before)))
     }
 
     /// Returns the record of a step on the current path.
@@ -117,14 +124,7 @@ impl Timeline {
 
     /// Iterates in order over the edits on a branch's path. Empty if there is no such branch.
     pub fn edits_of(&self, branch: BranchId) -> impl Iterator<Item = (StepId, Moment, &Edit)> {
-        let mut chain = Vec::new();
-        let mut next = self.tip_of(branch).map(|_| (branch, StepId::NONE));
-        while let Some((id, until)) = next {
-            let branch = &self.branches[id.0 as usize];
-            chain.push((branch, until));
-            next = branch.parent;
-        }
-        chain.into_iter().rev().flat_map(|(branch, until)| {
+        self.lineage(branch).flat_map(|(branch, until)| {
             let edits = branch.edits.iter().take_while(move |recorded| recorded.step < until);
             edits.map(|recorded| (recorded.step, recorded.moment, &recorded.edit))
         })

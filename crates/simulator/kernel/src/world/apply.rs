@@ -13,7 +13,7 @@ use std::rc::Rc;
 const SKEW_MAX: i32 = 500_000;
 
 /// The maximum service time of a slow node or disk: ten seconds.
-const SLOW_MAX: i64 = 10_000_000;
+const SLOW_MAX: Time = 10_000_000;
 
 /// The maximum clock jump: one hour.
 const JUMP_MAX: i64 = 3_600_000_000;
@@ -51,7 +51,7 @@ impl AnyWorld {
         match edit {
             Edit::Crash(node, DiskOutcome::Torn(writes)) => {
                 self.check_alive(*node)?;
-                check_range(i64::from(*writes), 1, i64::from(DiskOutcome::TORN_MAX))
+                in_range((1..=DiskOutcome::TORN_MAX).contains(writes))
             }
             Edit::Crash(node, DiskOutcome::Kept | DiskOutcome::Lost) | Edit::Pause(node) => self.check_alive(*node),
             Edit::Restart(node) => match self.status_of(*node)? {
@@ -73,7 +73,7 @@ impl AnyWorld {
             },
             Edit::Skew(node, ppm) => {
                 self.status_of(*node)?;
-                check_range(i64::from(*ppm), -i64::from(SKEW_MAX), i64::from(SKEW_MAX))
+                in_range((-SKEW_MAX..=SKEW_MAX).contains(ppm))
             }
             Edit::Rearm(node, after) => {
                 self.check_alive(*node)?;
@@ -82,7 +82,7 @@ impl AnyWorld {
             }
             Edit::Cut(from, to) | Edit::Mend(from, to) => self.check_exists(*from).and(self.check_exists(*to)),
             Edit::Partition(groups) => {
-                (1..GROUPS_MAX).contains(&groups.len()).then_some(()).ok_or(EditError::OutOfRange)?;
+                in_range((1..GROUPS_MAX).contains(&groups.len()))?;
                 groups.iter().flatten().try_for_each(|process| self.check_exists(*process))
             }
             Edit::Heal | Edit::Calm | Edit::Storm(None) | Edit::Adversary(_) | Edit::Play(_) => Ok(()),
@@ -92,7 +92,7 @@ impl AnyWorld {
                 Recipients::Node(node) => self.check_alive(node),
                 Recipients::Any(_) | Recipients::All => Ok(()),
             },
-            Edit::Rule(mutant, _) => check_range(i64::from(*mutant), 0, i64::from(u32::BITS) - 1),
+            Edit::Rule(mutant, _) => in_range(u32::from(*mutant) < u32::BITS),
             Edit::Answer(choice) => self.status_of(choice.process).map(|_| ()),
             Edit::Latency(latency) => check_latency(latency),
             Edit::LinkLatency(from, to, latency) => {
@@ -116,23 +116,19 @@ impl AnyWorld {
             }
             Edit::Slow(node, time) | Edit::SlowDisk(node, time) => {
                 self.status_of(*node)?;
-                check_range(i64::try_from(*time).unwrap_or(i64::MAX), 0, SLOW_MAX)
+                in_range(*time <= SLOW_MAX)
             }
             Edit::Jump(node, by) => {
                 self.status_of(*node)?;
-                check_range(*by, -JUMP_MAX, JUMP_MAX)
+                in_range((-JUMP_MAX..=JUMP_MAX).contains(by))
             }
             Edit::Flap { from, to, up, down } => {
                 self.check_exists(*from).and(self.check_exists(*to))?;
-                ((1..=DURATION_MAX).contains(up) && (1..=DURATION_MAX).contains(down))
-                    .then_some(())
-                    .ok_or(EditError::OutOfRange)
+                in_range((1..=DURATION_MAX).contains(up) && (1..=DURATION_MAX).contains(down))
             }
             Edit::Storm(Some(config)) => {
-                check_range(i64::from(config.faults), 1, i64::from(FAULTS_MAX))?;
-                let range = |(low, high): (Time, Time)| {
-                    (0 < low && low <= high && high <= DURATION_MAX).then_some(()).ok_or(EditError::OutOfRange)
-                };
+                in_range((1..=FAULTS_MAX).contains(&config.faults))?;
+                let range = |(low, high): (Time, Time)| in_range(0 < low && low <= high && high <= DURATION_MAX);
                 range(config.every).and(range(config.lasting))
             }
             Edit::Workload(client, workload) => {
@@ -147,7 +143,7 @@ impl AnyWorld {
     }
 
     fn check_workload(&self, workload: &Workload) -> Result<(), EditError> {
-        check_range(i64::from(workload.keys), 1, i64::from(Workload::KEYS_MAX))?;
+        in_range((1..=Workload::KEYS_MAX).contains(&workload.keys))?;
         check_latency(workload.pace.gap())?;
         if let Target::Node(node) = workload.target {
             self.status_of(node)?;
@@ -234,13 +230,7 @@ impl AnyWorld {
             | Edit::NextMessage { from: node, .. }
             | Edit::Invoke { client: node, .. } => *node,
             Edit::Answer(choice) => choice.process,
-            Edit::Order(command) => {
-                if let Recipients::Node(node) = command.whom {
-                    node
-                } else {
-                    ProcessId(0)
-                }
-            }
+            Edit::Order(command) if let Recipients::Node(node) = command.whom => node,
             Edit::Message(id, _) => {
                 let slot = self.flights.find(|flight| flight.id == *id);
                 slot.and_then(|slot| self.flights.get(slot)).map_or(ProcessId(0), |flight| flight.from)
@@ -256,6 +246,7 @@ impl AnyWorld {
             | Edit::Adversary(_)
             | Edit::Rule(..)
             | Edit::Play(_)
+            | Edit::Order(_)
             | Edit::Tune(..) => ProcessId(0),
         }
     }
@@ -351,60 +342,34 @@ impl AnyWorld {
         let nodes = self.core.nodes;
         let processes = self.core.processes.len();
         let network: &mut Network = Rc::make_mut(&mut self.core.network);
-        let (key, from, to) = match edit {
-            Edit::Cut(from, to) => {
-                network.cut(*from, *to);
-                (notes::CUT, *from, *to)
-            }
-            Edit::Mend(from, to) => {
-                network.restore_link(*from, *to);
-                (notes::CUT_ENDED, *from, *to)
-            }
-            Edit::Partition(groups) => {
-                network.partition(groups, nodes, processes);
-                (notes::PARTITIONED, ProcessId(0), ProcessId(0))
-            }
-            Edit::Heal => {
-                network.heal();
-                (notes::HEALED, ProcessId(0), ProcessId(0))
-            }
-            Edit::LinkLatency(from, to, latency) => {
-                network.link_latency.insert((*from, *to), latency.clone());
-                ("kernel.tuned", *from, *to)
-            }
-            Edit::Latency(latency) => {
-                network.latency = latency.clone();
-                ("kernel.tuned", ProcessId(0), ProcessId(0))
-            }
-            Edit::Loss(ratio) => {
-                network.loss = *ratio;
-                ("kernel.tuned", ProcessId(0), ProcessId(0))
-            }
-            Edit::Duplication(ratio) => {
-                network.duplicate = *ratio;
-                ("kernel.tuned", ProcessId(0), ProcessId(0))
-            }
-            Edit::Reordering(ratio) => {
-                network.reorder = *ratio;
-                ("kernel.tuned", ProcessId(0), ProcessId(0))
-            }
+        match edit {
+            Edit::Cut(from, to) => network.cut(*from, *to),
+            Edit::Mend(from, to) => network.restore_link(*from, *to),
+            Edit::Partition(groups) => network.partition(groups, nodes, processes),
+            Edit::Heal => network.heal(),
+            Edit::LinkLatency(from, to, latency) => drop(network.link_latency.insert((*from, *to), latency.clone())),
+            Edit::Latency(latency) => network.latency = latency.clone(),
+            Edit::Loss(ratio) => network.loss = *ratio,
+            Edit::Duplication(ratio) => network.duplicate = *ratio,
+            Edit::Reordering(ratio) => network.reorder = *ratio,
             _ => return,
+        }
+        let (key, from, to) = match *edit {
+            Edit::Cut(from, to) => (notes::CUT, from, to),
+            Edit::Mend(from, to) => (notes::CUT_ENDED, from, to),
+            Edit::LinkLatency(from, to, _) => ("kernel.tuned", from, to),
+            Edit::Partition(_) => (notes::PARTITIONED, ProcessId(0), ProcessId(0)),
+            Edit::Heal => (notes::HEALED, ProcessId(0), ProcessId(0)),
+            _ => ("kernel.tuned", ProcessId(0), ProcessId(0)),
         };
-        let facts = [("from", Fact::Process(from)), ("to", Fact::Process(to))];
-        journal.note(self.core.current(), from, Some(MarkKind::Network), key, &facts);
+        self.note_link(journal, key, from, to);
     }
 
-    pub(super) fn note_process(
-        &mut self,
-        journal: &mut Journal,
-        mark: MarkKind,
-        key: &'static str,
-        process: ProcessId,
-    ) {
+    pub(super) fn note_process(&self, journal: &mut Journal, mark: MarkKind, key: &'static str, process: ProcessId) {
         journal.note(self.core.current(), process, Some(mark), key, &[("node", Fact::Process(process))]);
     }
 
-    fn note_message_action(&mut self, journal: &mut Journal, act: MessageAction, id: MessageId) {
+    fn note_message_action(&self, journal: &mut Journal, act: MessageAction, id: MessageId) {
         let key = match act {
             MessageAction::Drop => "kernel.message.dropped",
             MessageAction::Hold => "kernel.message.held",
@@ -418,18 +383,18 @@ impl AnyWorld {
     }
 }
 
-fn check_range(value: i64, low: i64, high: i64) -> Result<(), EditError> {
-    if (low..=high).contains(&value) { Ok(()) } else { Err(EditError::OutOfRange) }
+fn in_range(is_in_range: bool) -> Result<(), EditError> {
+    if is_in_range { Ok(()) } else { Err(EditError::OutOfRange) }
 }
 
 pub(super) fn check_duration(value: Time) -> Result<(), EditError> {
-    if value <= DURATION_MAX { Ok(()) } else { Err(EditError::OutOfRange) }
+    in_range(value <= DURATION_MAX)
 }
 
 pub(super) fn check_probability(value: Ppm) -> Result<(), EditError> {
-    if value <= PPM { Ok(()) } else { Err(EditError::OutOfRange) }
+    in_range(value <= PPM)
 }
 
 pub(super) fn check_latency(latency: &Latency) -> Result<(), EditError> {
-    if latency.is_valid() { Ok(()) } else { Err(EditError::OutOfRange) }
+    in_range(latency.is_valid())
 }

@@ -45,7 +45,7 @@ impl AnyWorld {
         self.core.processes.absent -= 1;
         self.core.process_mut(node).status = ProcessStatus::Up;
         self.note_process(journal, MarkKind::Fault, notes::JOINED, node);
-        self.start(node, journal);
+        self.handle(node, Input::Boot, journal);
     }
 
     fn stop(&mut self, node: ProcessId, status: ProcessStatus, disk: DiskOutcome, journal: &mut Journal) {
@@ -154,7 +154,7 @@ impl AnyWorld {
     pub(super) fn restart(&mut self, node: ProcessId, journal: &mut Journal) {
         self.core.process_mut(node).status = ProcessStatus::Up;
         self.note_process(journal, MarkKind::Fault, notes::RESTARTED, node);
-        self.start(node, journal);
+        self.handle(node, Input::Boot, journal);
     }
 
     pub(super) fn pause(&mut self, node: ProcessId, journal: &mut Journal) {
@@ -186,11 +186,8 @@ impl AnyWorld {
                 self.machines.timer_by_sequence(node, entry.sequence).map(|armed| armed.fires_at)
             }
         };
-        let waiting = queue.take(waits);
-        let waiting: Vec<Scheduled> = waiting
-            .into_iter()
-            .filter_map(|entry| Some(Scheduled { time: arrived_at(entry)?, served: false, ..entry }))
-            .collect();
+        let on_arrival = |entry| Some(Scheduled { time: arrived_at(entry)?, served: false, ..entry });
+        let waiting: Vec<Scheduled> = queue.take(waits).into_iter().filter_map(on_arrival).collect();
         if !waiting.is_empty() {
             self.core.process_mut(node).serves_until = now;
         }
@@ -217,7 +214,7 @@ impl AnyWorld {
         self.note_duration(journal, key, node, by.unsigned_abs());
     }
 
-    fn note_duration(&mut self, journal: &mut Journal, key: &'static str, node: ProcessId, time: Time) {
+    fn note_duration(&self, journal: &mut Journal, key: &'static str, node: ProcessId, time: Time) {
         let facts = [("node", Fact::Process(node)), ("time", Fact::Time(time))];
         journal.note(self.core.current(), node, Some(MarkKind::Fault), key, &facts);
     }

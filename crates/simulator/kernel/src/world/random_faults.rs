@@ -39,8 +39,7 @@ impl AnyWorld {
     /// Toggles a flapping link.
     pub(super) fn toggle_flap(&mut self, index: u32, journal: &mut Journal) {
         let Some(flap) = self.core.network.flap_at(index).copied() else { return };
-        let cause = StepId::NONE;
-        self.begin(journal, StepKind::Fault, cause, flap.from, flap.to, index, 0);
+        self.begin(journal, StepKind::Fault, StepId::NONE, flap.from, flap.to, index, 0);
         let network = Rc::make_mut(&mut self.core.network);
         let cut = network.toggle(flap.from, flap.to);
         let next = self.core.time + if cut { flap.down } else { flap.up };
@@ -52,7 +51,7 @@ impl AnyWorld {
         journal.note(self.core.current(), flap.from, None, key, &facts);
     }
 
-    fn note_link(&mut self, journal: &mut Journal, key: &'static str, from: ProcessId, to: ProcessId) {
+    pub(super) fn note_link(&self, journal: &mut Journal, key: &'static str, from: ProcessId, to: ProcessId) {
         let facts = [("from", Fact::Process(from)), ("to", Fact::Process(to))];
         journal.note(self.core.current(), from, Some(MarkKind::Network), key, &facts);
     }
@@ -93,9 +92,7 @@ impl AnyWorld {
         let other = draw(0, nodes - 1);
         let severity = draw(0, 1_000);
         let fault_duration = draw(config.lasting.0, config.lasting.1);
-        let id = |number: u64| ProcessId(u16::try_from(number).unwrap_or(0));
-        let one = id(one);
-        let other = id(other);
+        let [one, other] = [one, other].map(|number| ProcessId(u16::try_from(number).unwrap_or(0)));
         self.begin(journal, StepKind::Fault, since.unwrap_or(StepId::NONE), one, other, config.faults - left, 0);
         // If a kind is impossible now or would break the majority, try the next one.
         let fault =
@@ -185,8 +182,7 @@ impl AnyWorld {
         let processes = self.core.processes.len();
         let nodes = self.core.nodes;
         Rc::make_mut(&mut self.core.network).partition(&[isolated, rest], nodes, processes);
-        let facts = [("from", Fact::Process(one)), ("to", Fact::Process(one))];
-        journal.note(self.core.current(), one, Some(MarkKind::Network), notes::PARTITIONED, &facts);
+        self.note_link(journal, notes::PARTITIONED, one, one);
         self.record_outstanding_requests(journal);
         Some(ActiveFault::Partition)
     }

@@ -5,10 +5,10 @@
 //! [`StepKind::Disk`], which precedes all other events at that time.
 
 use super::AnyWorld;
-use crate::ProcessId;
-use crate::journal::{Journal, StepHeader, StepKind};
+use crate::journal::{Journal, StepKind};
 use crate::machines::UnsyncedStep;
 use crate::queue::EventKind;
+use crate::{ProcessId, StepRecord};
 use core::any::Any;
 use std::rc::Rc;
 
@@ -38,8 +38,8 @@ impl AnyWorld {
         let late = self.unsynced.remove(position);
         // This is neither a choice nor an effect, so the digest and a moment's ties do not count it.
         self.core.count();
-        let (time, cause) = (self.core.time, late.cause);
-        journal.begin(StepHeader { time, cause, kind: StepKind::Disk, detail: 0, actor: id, peer: id, item: 0 });
+        let (time, cause, kind) = (self.core.time, late.cause, StepKind::Disk);
+        journal.begin(StepRecord { time, cause, kind, detail: 0, actor: id, peer: id, item: 0, has_notes: false });
         self.run_monitor(id, Some(&late), None, journal);
     }
 

@@ -2,13 +2,13 @@
 
 use super::AnyWorld;
 use crate::core::Transit;
-use crate::journal::{Journal, MarkKind, StepHeader, StepKind};
+use crate::journal::{Journal, MarkKind, StepKind};
 use crate::machines::{Input, MonitorInput, StepEnv, UnsyncedStep};
 use crate::protocol::Accepted;
 use crate::queue::EventKind;
 use crate::{
     ArmedTimer, Body, Fact, Fate, Fault, Flight, LossCause, MessageId, ProcessId, ProcessStatus, Response, StepId,
-    notes,
+    StepRecord, notes,
 };
 use std::rc::Rc;
 
@@ -43,12 +43,7 @@ impl AnyWorld {
     /// Boots a node at the start of the run.
     pub(super) fn boot(&mut self, node: ProcessId, journal: &mut Journal) {
         self.begin(journal, StepKind::Boot, StepId::NONE, node, node, u32::from(node.0), 0);
-        self.start(node, journal);
-    }
-
-    /// Runs [`Protocol::start`](crate::Protocol::start) on a node that is down.
-    pub(super) fn start(&mut self, id: ProcessId, journal: &mut Journal) {
-        self.handle(id, Input::Boot, journal);
+        self.handle(node, Input::Boot, journal);
     }
 
     #[expect(clippy::too_many_arguments, reason = "these are the columns of a step record")]
@@ -64,7 +59,7 @@ impl AnyWorld {
     ) {
         self.core.count_step(kind as u8, actor, item);
         self.core.delays = 0;
-        journal.begin(StepHeader { time: self.core.time, cause, kind, detail, actor, peer, item });
+        journal.begin(StepRecord { time: self.core.time, cause, kind, detail, actor, peer, item, has_notes: false });
     }
 
     pub(super) fn end_flight(&mut self, slot: u32, journal: &mut Journal) {
@@ -108,17 +103,15 @@ impl AnyWorld {
     }
 
     pub(super) fn lose(&mut self, flight: &Flight, loss: LossCause, journal: &mut Journal) {
-        let from = flight.from;
-        let to = flight.to;
+        let Flight { from, to, .. } = *flight;
         let is_down = matches!(self.core.processes[to].status, ProcessStatus::Crashed | ProcessStatus::Absent);
         if !is_down && from.0.max(to.0) < self.core.nodes {
             self.core.suffered.add(Fault::Message);
         }
         self.begin(journal, StepKind::Lose, flight.cause, to, from, flight.id.0, flight.body.kind());
         self.core.counters.dropped += 1;
-        let step = self.core.current();
         let facts = [("from", Fact::Process(from)), ("to", Fact::Process(to))];
-        journal.note(step, to, None, notes::of_loss(loss), &facts);
+        journal.note(self.core.current(), to, None, notes::of_loss(loss), &facts);
         if matches!(flight.body, Body::Peer { .. }) && self.machines.observes_losses() {
             self.check_properties(to, journal);
         }
@@ -135,11 +128,8 @@ impl AnyWorld {
     /// once the writes are complete.
     pub(super) fn handle(&mut self, id: ProcessId, input: Input, journal: &mut Journal) {
         let before = self.snapshot_if_slow_disk(id);
-        self.machines.run(
-            StepEnv { core: &mut self.core, clients: &self.clients, outbox: &mut self.outbox, journal },
-            id,
-            input,
-        );
+        let env = StepEnv { core: &mut self.core, clients: &self.clients, outbox: &mut self.outbox, journal };
+        self.machines.run(env, id, input);
         if !self.outbox.sends.is_empty() {
             let mut sends = core::mem::take(&mut self.outbox.sends);
             self.core.counters.messages += sends.len() as u64;
@@ -259,19 +249,16 @@ impl AnyWorld {
         };
         let slot = self.flights.reserve_slot();
         let sequence = self.core.queue.push(ends_at, EventKind::Flight(slot));
-        let sent_at = self.core.time;
-        let cause = self.core.current();
-        let delays = self.core.delays;
         let flight = Flight {
             id,
             copy_of,
             from,
             to,
-            sent_at,
+            sent_at: self.core.time,
             departed_at,
             arrives_at,
-            cause,
-            delays,
+            cause: self.core.current(),
+            delays: self.core.delays,
             fate,
             body,
             sequence,

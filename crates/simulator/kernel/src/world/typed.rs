@@ -35,10 +35,8 @@ impl<P: Protocol> World<P> {
             founders: P::MEMBERSHIP.map_or(setup.nodes, |membership| (membership.founders)(&setup.config, setup.nodes)),
             has_shutdown_timer: P::MEMBERSHIP.is_some_and(|membership| membership.farewell.is_some()),
         };
-        Ok(Self(
-            AnyWorld::new(core, Box::new(TypedMachines::new(setup)), constants, setup.policy, journal),
-            PhantomData,
-        ))
+        let machines = Box::new(TypedMachines::new(setup));
+        Ok(Self(AnyWorld::new(core, machines, constants, setup.policy, journal), PhantomData))
     }
 
     /// Erases the protocol type.

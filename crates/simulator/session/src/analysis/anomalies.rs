@@ -28,8 +28,7 @@ pub fn name_with_id(anomaly: &Anomaly, id: &str) -> Text {
         Phenomenon::LongFork => "anomaly.long-fork",
         Phenomenon::WriteSkew => "anomaly.write-skew",
     };
-    let name = Arg::Word(name_key);
-    text!("anomaly.name", id = id.to_owned(), name)
+    text!("anomaly.name", id = id.to_owned(), name = Arg::Word(name_key))
 }
 
 /// Describes one edge of an anomaly: why a transaction precedes or contradicts another. `party` names a transaction.
@@ -37,50 +36,39 @@ pub fn describe_step(anomaly: &Anomaly, step: &Step, party: &dyn Fn(TransactionI
     let about = |key: &'static str, object_key: &Value| {
         text!(key, one = party(step.from), other = party(step.to), key = value_arg(object_key))
     };
+    let two_values = |text_key, key, first, second| {
+        about(text_key, key).with("first", value_arg(first)).with("second", value_arg(second))
+    };
     match &step.tie {
         Evidence::Overwrote { key, first, second, told_by } => {
-            let witness = told_by.filter(|witness| ![step.from, step.to].contains(witness));
-            let text_key = if witness.is_some() { "anomaly.step.overwrote-told" } else { "anomaly.step.overwrote" };
-            let text = about(text_key, key).with("first", value_arg(first)).with("second", value_arg(second));
-            match witness {
-                Some(witness) => text.with("teller", party(witness)),
-                None => text,
+            match told_by.filter(|witness| ![step.from, step.to].contains(witness)) {
+                Some(witness) => {
+                    two_values("anomaly.step.overwrote-told", key, first, second).with("teller", party(witness))
+                }
+                None => two_values("anomaly.step.overwrote", key, first, second),
             }
         }
-        Evidence::Supposed { key, is_read, first, second } => {
-            let text_key = if *is_read { "anomaly.step.supposed-read" } else { "anomaly.step.supposed" };
-            about(text_key, key).with("first", value_arg(first)).with("second", value_arg(second))
-        }
+        Evidence::Supposed { key, is_read, first, second } => two_values(
+            if *is_read { "anomaly.step.supposed-read" } else { "anomaly.step.supposed" },
+            key,
+            first,
+            second,
+        ),
         Evidence::Read { key, value } => {
             let text_key = match anomaly.phenomenon {
                 Phenomenon::AbortedRead => "anomaly.step.aborted",
                 Phenomenon::IntermediateRead => "anomaly.step.intermediate",
                 Phenomenon::FutureRead => "anomaly.step.future",
-                Phenomenon::WriteCycle
-                | Phenomenon::CircularInformationFlow
-                | Phenomenon::GarbageRead
-                | Phenomenon::DuplicateElements
-                | Phenomenon::IncompatibleOrder
-                | Phenomenon::Internal
-                | Phenomenon::LostUpdate
-                | Phenomenon::ReadSkew
-                | Phenomenon::LongFork
-                | Phenomenon::WriteSkew => "anomaly.step.read",
+                _ => "anomaly.step.read",
             };
             about(text_key, key).with("value", value_arg(value))
         }
-        Evidence::Missed { key, seen: _, written } => {
-            about("anomaly.step.missed", key).with("value", value_arg(written))
-        }
+        Evidence::Missed { key, written, .. } => about("anomaly.step.missed", key).with("value", value_arg(written)),
         Evidence::HadEnded => about("anomaly.step.had-ended", &Value::Nil),
         Evidence::BothReplaced { key, seen: Value::Nil } => about("anomaly.step.both-began", key),
         Evidence::BothReplaced { key, seen } => about("anomaly.step.both-replaced", key).with("value", value_arg(seen)),
-        Evidence::Diverged { key, first, second } => {
-            about("anomaly.step.diverged", key).with("first", value_arg(first)).with("second", value_arg(second))
-        }
-        Evidence::Reordered { key, first, second } => {
-            about("anomaly.step.reordered", key).with("first", value_arg(first)).with("second", value_arg(second))
-        }
+        Evidence::Diverged { key, first, second } => two_values("anomaly.step.diverged", key, first, second),
+        Evidence::Reordered { key, first, second } => two_values("anomaly.step.reordered", key, first, second),
         Evidence::Expected { key, seen, expected } => {
             about("anomaly.step.expected", key).with("value", value_arg(seen)).with("expected", value_arg(expected))
         }

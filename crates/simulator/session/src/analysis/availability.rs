@@ -87,18 +87,11 @@ impl PartitionAvailability {
                         let state = wait(&faults, event, faults[partition].until.unwrap_or(now));
                         requests.push(Request { client: event.client, side: (partition, event.groups), state });
                     }
+                    (_, Some((index, _))) if matches!(requests[index].state, RequestState::Answered(_)) => {}
                     (RequestStage::Answered, Some((index, since))) => {
-                        let state = &mut requests[index].state;
-                        if !matches!(state, RequestState::Answered(_)) {
-                            *state = RequestState::Answered(event.time - since);
-                        }
+                        requests[index].state = RequestState::Answered(event.time - since);
                     }
-                    (RequestStage::Rejected, Some((index, _))) => {
-                        let state = &mut requests[index].state;
-                        if !matches!(state, RequestState::Answered(_)) {
-                            *state = RequestState::Rejected;
-                        }
-                    }
+                    (RequestStage::Rejected, Some((index, _))) => requests[index].state = RequestState::Rejected,
                     _ => {}
                 }
             }

@@ -3,12 +3,13 @@
 use crate::SessionError;
 use crate::analysis::verdicts::IncrementalChecker;
 use crate::views::history::{ClientHistory, ObservedOperation};
+use crate::words::args::nested;
 use consistory_checks::{Action, Call, History, Model, Object, Operation, Value, Verdict};
 use consistory_histories::{
     BankInvariants, Fault, Gaps, LogHistory, Message, ParseError, ParsedHistory, ReadOptions, Reader, SkippedRecords,
     UniqueIds, Workload, parse_value,
 };
-use consistory_kernel::{ProcessId, StepId, Time};
+use consistory_kernel::{ProcessId, Time};
 use consistory_scene::{Arg, OperationState, Text, text};
 use std::collections::BTreeMap;
 
@@ -154,7 +155,6 @@ impl ImportedHistory {
         let ends =
             || operations.iter().flat_map(|operation| [Some(operation.invoked_at), operation.ended_at]).flatten();
         let axis = Axis::new(&ends(), &recorded.faults, recorded.is_timed);
-        let time = |time: u64| axis.time(time);
         let mut clients = Clients::default();
         let mut client = |process: u64| match recorded.process_name(process) {
             number if recorded.is_schedule && number.parse::<u64>().is_ok() => clients.id(format!("T{number}")),
@@ -165,28 +165,21 @@ impl ImportedHistory {
             Call::Transaction(actions) if recorded.is_schedule => schedule_label(actions, operation.returned()),
             _ => Text::plain(truncated(&if ids.is_some() { id_label(operation) } else { label(operation) })),
         };
+        let mut observe = |operation: &Operation, state| {
+            let (from, until) = (axis.time(operation.invoked_at), operation.ended_at.map(|time| axis.time(time)));
+            ObservedOperation::new(client(operation.process), label_of(operation), state, from, until)
+        };
         let mut seen = Vec::with_capacity(operations.len());
         // List aborted operations in invocation order among the others. The checkers' history omits them.
         let mut aborted = recorded.history.aborted().iter().peekable();
         for (index, operation) in operations.iter().enumerate() {
             while let Some(aborted) = aborted.next_if(|aborted| aborted.invoked < operation.invoked) {
-                seen.push(failed(aborted, client(aborted.process), label_of(aborted), &time));
+                seen.push(observe(aborted, OperationState::Failed));
             }
-            let is_known = operation.returned().is_some();
-            seen.push(ObservedOperation {
-                client: client(operation.process),
-                label: label_of(operation),
-                state: if is_known { OperationState::Ok } else { OperationState::Unknown },
-                invoked_at: time(operation.invoked_at),
-                ended_at: operation.ended_at.map(time),
-                step: StepId::NONE,
-                last_step: None,
-                place: Some(index),
-            });
+            let state = if operation.returned().is_some() { OperationState::Ok } else { OperationState::Unknown };
+            seen.push(ObservedOperation { place: Some(index), ..observe(operation, state) });
         }
-        for aborted in aborted {
-            seen.push(failed(aborted, client(aborted.process), label_of(aborted), &time));
-        }
+        seen.extend(aborted.map(|aborted| observe(aborted, OperationState::Failed)));
         let is_bank = recorded.subject == Workload::Bank;
         let terms =
             if has_initial { BankInvariants::from_balances(&recorded.initial) } else { BankInvariants::default() };
@@ -217,13 +210,12 @@ impl ImportedHistory {
             is_schedule: recorded.is_schedule,
             clients: clients.names,
             is_timed: axis.is_timed,
-            seen: ClientHistory {
-                operations: seen,
-                history: recorded.history.clone(),
-                object: recorded.subject.object(),
-                initial: recorded.initial.clone(),
-                faults: Vec::new(),
-            },
+            seen: ClientHistory::new(
+                seen,
+                recorded.history.clone(),
+                recorded.subject.object(),
+                recorded.initial.clone(),
+            ),
         }
     }
 
@@ -232,19 +224,15 @@ impl ImportedHistory {
             history.operations.iter().flat_map(|operation| [Some(operation.invoked_at), operation.ended_at]).flatten();
         let axis = Axis::new(&ends, &history.faults, history.is_timed);
         let mut clients = Clients::default();
-        let observed = history.operations.iter().map(|operation| ObservedOperation {
-            client: clients.id(operation.process.clone()),
-            label: Text::plain(truncated(&value_text(&operation.value))),
-            state: match operation.has_succeeded {
+        let observed = history.operations.iter().map(|operation| {
+            let label = Text::plain(truncated(&value_text(&operation.value)));
+            let state = match operation.has_succeeded {
                 Some(true) => OperationState::Ok,
                 Some(false) => OperationState::Failed,
                 None => OperationState::Unknown,
-            },
-            invoked_at: axis.time(operation.invoked_at),
-            ended_at: operation.ended_at.map(|time| axis.time(time)),
-            step: StepId::NONE,
-            last_step: None,
-            place: None,
+            };
+            let (from, until) = (axis.time(operation.invoked_at), operation.ended_at.map(|time| axis.time(time)));
+            ObservedOperation::new(clients.id(operation.process.clone()), label, state, from, until)
         });
         let operations = observed.collect();
         let result = history.check(is_settled);
@@ -253,16 +241,9 @@ impl ImportedHistory {
             Some(false) => "verdict.fails",
             None => "verdict.undecided",
         };
-        let summary = text!("own.logs", verdict = Arg::Word(outcome));
-        let summary = summary.with("summary", Arg::Text(Box::new(text(&result.summary))));
+        let summary = text!("own.logs", verdict = Arg::Word(outcome), summary = text(&result.summary));
         Self {
-            seen: ClientHistory {
-                operations,
-                history: History::default(),
-                object: Object::ListAppend,
-                initial: Value::Nil,
-                faults: Vec::new(),
-            },
+            seen: ClientHistory::new(operations, History::default(), Object::ListAppend, Value::Nil),
             subject: "subject.logs",
             notes: notes(&[], &history.passed_over),
             bands: axis.bands(&history.faults),
@@ -295,12 +276,8 @@ impl ImportedHistory {
 
     /// Returns a client's name for use in a sentence, where a bare number would be mistaken for a value.
     pub fn client_arg(&self, id: ProcessId) -> Arg {
-        let name = self.client(id);
-        let message = Arg::Plain(name.to_owned());
-        if name.parse::<i64>().is_ok() {
-            return Arg::Text(Box::new(text!("own.process", name = message)));
-        }
-        message
+        let name = self.client(id).to_owned();
+        if name.parse::<i64>().is_ok() { nested(text!("own.process", name)) } else { Arg::Plain(name) }
     }
 
     /// Replaces the process ids and times in a text with this history's client names and time unit.
@@ -362,21 +339,9 @@ impl Clients {
 /// Lists the parser's notes, and the records that it has skipped.
 fn notes(notes: &[Message], passed_over: &[SkippedRecords]) -> Vec<Text> {
     let skipped = passed_over.iter().map(|skipped| {
-        let reason = Arg::Text(Box::new(text(&skipped.reason)));
-        let count = Arg::Number(i64::try_from(skipped.count).unwrap_or(i64::MAX));
-        let line = Arg::Number(i64::try_from(skipped.first.line).unwrap_or(i64::MAX));
-        text!("note.left-out", count, reason, line)
+        text!("note.left-out", count = skipped.count, reason = text(&skipped.reason), line = skipped.first.line)
     });
     notes.iter().map(text).chain(skipped).collect()
-}
-
-/// Converts an aborted operation.
-fn failed(operation: &Operation, client: ProcessId, label: Text, time: &dyn Fn(u64) -> Time) -> ObservedOperation {
-    let state = OperationState::Failed;
-    let step = StepId::NONE;
-    let invoked_at = time(operation.invoked_at);
-    let ended_at = operation.ended_at.map(time);
-    ObservedOperation { client, label, state, invoked_at, ended_at, step, last_step: None, place: None }
 }
 
 fn error(cause: &ParseError) -> SessionError {

@@ -39,22 +39,16 @@ impl Timestamps {
             for record in (next..world.steps().0).filter_map(|step| timeline.record(StepId(step))) {
                 let process = record.actor;
                 let physical = world.process(process).map_or(record.time, |state| state.local_time(record.time));
-                let mut new = Self {
-                    process,
-                    physical,
-                    lamport: 0,
-                    hybrid: HybridClock::default(),
-                    vector: VectorClock::default(),
-                };
+                let (mut lamport, mut hybrid, mut vector) = (0, HybridClock::default(), VectorClock::default());
                 let before = latest.get_mut(process.index()).and_then(|latest| latest.replace(all.len()));
                 let cause = (record.kind != consistory_kernel::StepKind::Lose).then_some(record.cause.0 as usize);
                 for predecessor in [before, cause].into_iter().filter_map(|index| all.get(index?)) {
-                    new.lamport = new.lamport.max(predecessor.lamport);
-                    new.hybrid = new.hybrid.max(predecessor.hybrid);
-                    new.vector.join(&predecessor.vector);
+                    lamport = lamport.max(predecessor.lamport);
+                    hybrid = hybrid.max(predecessor.hybrid);
+                    vector.join(&predecessor.vector);
                 }
-                new.vector.tick(process);
-                all.push(Self { lamport: new.lamport + 1, hybrid: new.hybrid.next(physical / MS), ..new });
+                vector.tick(process);
+                all.push(Self { process, physical, lamport: lamport + 1, hybrid: hybrid.next(physical / MS), vector });
             }
             next = world.steps().0;
         });

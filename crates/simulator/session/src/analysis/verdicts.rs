@@ -139,7 +139,7 @@ impl IncrementalChecker {
 
     /// Checks the next model, or describes the last verdict. Returns `false` when nothing is left to do.
     pub fn step(&mut self, history: &ClientHistory) -> bool {
-        let case = Case { history: &history.history, object: history.object, initial: &history.initial };
+        let case = history.case();
         if let Some((model, verdict)) = self.verdicts.get(self.models.len()) {
             let mut next = self.describe(history, (*model).into(), verdict);
             if next.holds == Some(true) {
@@ -222,7 +222,7 @@ impl IncrementalChecker {
 
     /// Describes a verdict, except for its witnesses.
     fn describe(&self, history: &ClientHistory, model: ConsistencyModel, verdict: &Verdict) -> ModelVerdict {
-        let case = Case { history: &history.history, object: history.object, initial: &history.initial };
+        let case = history.case();
         let (name, says) = model_keys(model.basic());
         let mut described = ModelVerdict {
             id: model.id(),
@@ -239,11 +239,8 @@ impl IncrementalChecker {
         let mut budget = self.verdict_budget(history);
         if let Some(doubt) = self.gaps.as_ref().and_then(|gaps| gaps.doubt(case, model, verdict, &mut budget)) {
             let because = text!("verdict.because.file", why = text(&doubt.why));
-            return ModelVerdict {
-                holds: None,
-                open: Some(Undecided { word: "verdict.undecided", because }),
-                ..described
-            };
+            let open = Some(Undecided { word: "verdict.undecided", because });
+            return ModelVerdict { holds: None, open, ..described };
         }
         match verdict {
             Verdict::Valid { .. } => {}

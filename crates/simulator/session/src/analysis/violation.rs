@@ -5,9 +5,7 @@ use super::culprit::{Culprit, OTHERS_MAX};
 use super::imported::{truncated, value_text};
 use super::verdicts::{ModelVerdict, SEARCH_BUDGET};
 use crate::views::history::{ClientHistory, ObservedOperation};
-use consistory_checks::{
-    Budget, Case, ConsistencyModel, Model, Object, TransactionId, Value, Verdict, anomalies_within,
-};
+use consistory_checks::{Budget, ConsistencyModel, Model, Object, TransactionId, Value, Verdict, anomalies_within};
 use consistory_scene::{Arg, IntoArg, OperationState, Text, text};
 
 /// The maximum number of operations of a conflict that are marked. A longer conflict is probably not minimal.
@@ -27,7 +25,7 @@ pub(super) fn describe_violation(
     mut budget: Budget<'_>,
     described: &mut ModelVerdict,
 ) {
-    let case = Case { history: &history.history, object: history.object, initial: &history.initial };
+    let case = history.case();
     let (mut conflict, told) = contradiction(history, model, verdict);
     let mut told = told.map(|conflict| text!("verdict.sentence", clause = conflict));
     let mut is_about_conflict = true;
@@ -80,7 +78,7 @@ fn describe_anomaly(
     verdict: &Verdict,
     budget: &Budget<'_>,
 ) -> Option<(Text, Text, Vec<usize>)> {
-    let case = Case { history: &history.history, object: history.object, initial: &history.initial };
+    let case = history.case();
     let found = match model {
         ConsistencyModel::Basic(model) => anomalies_within(case, model, verdict, budget),
         _ => model.anomalies(case, verdict, &budget.with_steps(SEARCH_BUDGET)),
@@ -96,11 +94,8 @@ fn describe_anomaly(
         let operation = position(party).and_then(|position| history.operations.get(position));
         operation.map_or(Arg::Word("verdict.open"), |operation| operation_name(history, operation).into_arg())
     };
-    let steps = anomaly
-        .steps
-        .iter()
-        .map(|edge| describe_step(&anomaly, edge, &party))
-        .reduce(|list, next| text!("anomaly.list", one = list, other = next))?;
+    let steps = anomaly.steps.iter().map(|edge| describe_step(&anomaly, edge, &party));
+    let steps = steps.reduce(|one, other| text!("anomaly.list", one, other))?;
     let parties = anomaly.steps.iter().flat_map(|step| [step.from, step.to]).filter_map(position);
     Some((name_with_id(&anomaly, model.name_of(&anomaly)), steps, parties.collect()))
 }

@@ -2,7 +2,7 @@
 
 mod command;
 mod comparison;
-pub(crate) mod large_queries;
+mod large_queries;
 mod session;
 mod walkthrough;
 

@@ -56,15 +56,8 @@ pub trait Session {
     /// as a seek.
     fn messages(&self, _with_ended: bool) -> Vec<Message> {
         let scene = self.scene();
-        let labels = self.message_labels();
         let flights = scene.flights.iter().filter(|_| scene.flights.len() <= Message::DESCRIBED_MAX);
-        let mut messages: Vec<Message> = flights.cloned().map(Message::new).collect();
-        for (id, label) in labels {
-            if let Some(message) = messages.iter_mut().find(|message| message.flight.id == id) {
-                message.label = label;
-            }
-        }
-        messages
+        flights.cloned().map(Message::new).collect()
     }
     /// Returns the last `limit` feed lines before the cursor, newest first. `details` adds deliveries and timers.
     fn feed(&self, limit: usize, details: bool) -> Vec<FeedLine>;

@@ -71,10 +71,8 @@ pub(crate) fn annotations_of_event(
     let timeline = run.timeline();
     if timeline.record(event).is_some_and(|record| record.time < timeline.world().time()) {
         let lasting = causes.iter().filter(|cause| cause.ended_fault(timeline.world()).is_none());
-        return Annotations {
-            ended: lasting.filter_map(|cause| lost_message(run, cause)).collect(),
-            ..Annotations::default()
-        };
+        let ended = lasting.filter_map(|cause| lost_message(run, cause)).collect();
+        return Annotations { ended, ..Annotations::default() };
     }
     let mut annotations = of_causes(run, processes.first().copied(), causes);
     let is_result = |flight: &&consistory_kernel::Flight| flight.cause >= event && processes.contains(&flight.from);

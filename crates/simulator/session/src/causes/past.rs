@@ -268,6 +268,16 @@ impl Past {
         process.0 >= self.setup.nodes
     }
 
+    /// Returns whether the run replays an imported log.
+    pub(crate) fn is_recorded(&self) -> bool {
+        self.inspector.is_some_and(|inspector| inspector.is_recorded())
+    }
+
+    /// Iterates over the requests that have ended in an event.
+    pub(crate) fn ended_in(&self, event: StepId) -> impl Iterator<Item = &Request> {
+        self.requests.iter().filter(move |request| request.end.as_ref().is_some_and(|end| end.event == event))
+    }
+
     /// Returns the record of an event, unless it is too old.
     pub(crate) fn event(&self, event: StepId) -> Option<&StepRecord> {
         self.events.get(event.0.checked_sub(self.first.0)? as usize)

@@ -160,11 +160,8 @@ fn observe(run: &LiveRun, observed: Observed, from: Time) -> Option<Observation>
             let time = world.violations().iter().find(|found| found.property == property).map(|found| found.time);
             is_good = time.is_none();
             let name = run.setup().spec.properties.get(usize::from(property))?.name;
-            (
-                text!(if time.is_some() { "replayed.violated" } else { "replayed.holds" }, name = Arg::Word(name)),
-                time,
-                None,
-            )
+            let key = if is_good { "replayed.holds" } else { "replayed.violated" };
+            (text!(key, name = Arg::Word(name)), time, None)
         }
         Observed::Situation(id) => {
             let situation = crate::registry::answers(run.setup().spec.id)?.situation(world);

@@ -111,10 +111,8 @@ impl Past {
         let until = request.end.as_ref().map_or(self.last(), |end| end.event);
         let response = request.end.as_ref().and_then(|end| self.event(end.event));
         let response = response.filter(|record| record.kind == StepKind::Deliver).map(|record| record.cause);
-        let mut own = self
-            .decisions_about(request.topic())
-            .filter(|decided| decided.event <= response.unwrap_or(until))
-            .peekable();
+        let decisions = self.decisions_about(request.topic());
+        let mut own = decisions.filter(|decided| decided.event <= response.unwrap_or(until)).peekable();
         // The present attempt shows why the request still waits, and the first one why it was held up.
         if request.end.is_none() {
             self.add_wait(request, &mut out);

@@ -166,12 +166,8 @@ impl Past {
         let record = self.event(event)?;
         let action = if self.is_forced_timer(event) { record.cause } else { event };
         if let (Some(text), Some(done)) = (self.action(action), self.event(action)) {
-            out.add(Cause {
-                event: action,
-                time: done.time,
-                process: record.actor,
-                kind: CauseKind::Action(text.clone()),
-            });
+            let kind = CauseKind::Action(text.clone());
+            out.add(Cause { event: action, time: done.time, process: record.actor, kind });
         }
         (record.kind == StepKind::Deliver && !self.is_client(record.peer)).then_some((record.cause, record.actor))
     }

@@ -67,12 +67,8 @@ impl Past {
         // A message in flight can be told from routine traffic only if it has been missed.
         let late = || incoming.iter().copied().find(|message| message.end.is_none() && matches!(missed, Missed::At(_)));
         // The peer may be waiting for a third node, which this node has asked.
-        let indirect = || {
-            caused
-                .iter()
-                .copied()
-                .find(|message| message.flight.to == peer && message.flight.from != node && message.is_stopped())
-        };
+        let is_indirect = |message: &Message<'_>| message.flight.to == peer && message.flight.from != node;
+        let indirect = || caused.iter().copied().find(|message| is_indirect(message) && message.is_stopped());
         let message = stopped_earlier().or_else(stopped_request).or(open.copied()).or_else(late).or_else(indirect);
         out.extend(message.and_then(|message| self.stopped(&message, missed)));
     }

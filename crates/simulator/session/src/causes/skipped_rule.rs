@@ -13,8 +13,7 @@ const EVENTS_MAX: u32 = 40_000;
 /// Returns the place where a disabled rule would have acted, if enabling that rule prevents a violation. The violation
 /// must be in the latest event.
 pub(crate) fn skipped_rule(past: &Past, violation: &Violation) -> Option<Cause> {
-    let is_recorded = past.inspector.is_some_and(|inspector| inspector.is_recorded());
-    if is_recorded || violation.step.0.saturating_sub(past.start.world.steps().0) > EVENTS_MAX {
+    if past.is_recorded() || violation.step.0.saturating_sub(past.start.world.steps().0) > EVENTS_MAX {
         return None;
     }
     let search = Search { past, violation };

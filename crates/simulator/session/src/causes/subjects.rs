@@ -49,15 +49,8 @@ fn last_mark(run: &LiveRun, node: ProcessId) -> Option<StepId> {
 
 fn answer(outcome: Text, causes: Causes, observed: Option<Observed>) -> Answer {
     let grounds = causes.iter().take(CAUSES_MAX).map(Cause::clause).collect();
-    Answer {
-        outcome: sentence(outcome),
-        grounds,
-        caveat: None,
-        retry_delay: None,
-        causes: causes.chosen(),
-        observed,
-        is_unwanted: false,
-    }
+    let (outcome, causes) = (sentence(outcome), causes.chosen());
+    Answer { outcome, grounds, caveat: None, retry_delay: None, causes, observed, is_unwanted: false }
 }
 
 impl Past {
@@ -133,9 +126,8 @@ impl Past {
         if let Some(violation) = self.world().violations().iter().find(|violation| violation.step == event) {
             return self.about_violation(violation);
         }
-        let has_ended = |request: &&Request| request.end.as_ref().is_some_and(|end| end.event == event);
         let is_retried = |request: &&Request| record.kind == StepKind::Client && request.client == record.actor;
-        if let Some(request) = self.requests.iter().find(has_ended).or_else(|| self.requests.iter().rfind(is_retried)) {
+        if let Some(request) = self.ended_in(event).next().or_else(|| self.requests.iter().rfind(is_retried)) {
             return Some(self.about_request(request));
         }
         let main = self.main_decision(event);
@@ -146,11 +138,8 @@ impl Past {
             return Some(Answer { is_unwanted: true, ..answer(situation_text(&situation), causes, Some(observed)) });
         }
         if let Some(decided) = main {
-            return Some(answer(
-                decided.decision.text.clone(),
-                self.causes_of_decision(decided),
-                Some(decided.observed()),
-            ));
+            let causes = self.causes_of_decision(decided);
+            return Some(answer(decided.decision.text.clone(), causes, Some(decided.observed())));
         }
         matches!(record.kind, StepKind::Deliver | StepKind::Lose).then(|| self.about_message(MessageId(record.item)))?
     }
@@ -212,8 +201,7 @@ impl Past {
             causes.extend([skipped].into_iter().chain(prevented));
         }
         let event = violation.step;
-        let request = self.requests.iter().find(|request| request.end.as_ref().is_some_and(|end| end.event == event));
-        if let Some(request) = request {
+        if let Some(request) = self.ended_in(event).next() {
             causes.extend(self.causes_of_request(request).iter().cloned());
             return causes;
         }

@@ -10,7 +10,6 @@ use crate::scenario::parameters::ParameterInfo;
 use crate::scenario::parse::Tokens;
 use crate::scenario::spelling::standard_statement;
 use consistory_kernel::Journal;
-use consistory_protocol_api::AnySpec;
 
 /// Returns a comparison's text without its participants, comments and cursor.
 pub fn script_of(comparison: &Comparison) -> String {
@@ -60,11 +59,7 @@ pub fn participant_parameters(
     protocol: &str,
     settings: &[(String, String)],
 ) -> Result<Vec<ParameterInfo>, SessionError> {
-    Ok(initial_parameters(registry::loaded_spec(protocol)?, settings))
-}
-
-fn initial_parameters(spec: &'static AnySpec, settings: &[(String, String)]) -> Vec<ParameterInfo> {
-    let mut setup = spec.defaults();
+    let mut setup = registry::loaded_spec(protocol)?.defaults();
     for (name, value) in settings {
         let mut candidate = setup.clone();
         if parameters::set(&mut candidate, name, value).is_ok() {
@@ -72,5 +67,5 @@ fn initial_parameters(spec: &'static AnySpec, settings: &[(String, String)]) -> 
         }
     }
     let world = setup.world(&mut Journal::disabled());
-    world.map(|world| parameters::describe(&setup, &world)).unwrap_or_default()
+    Ok(world.map(|world| parameters::describe(&setup, &world)).unwrap_or_default())
 }

@@ -11,7 +11,6 @@ use crate::scenario::spelling::opening_keyword;
 use crate::{ErrorMessage, SessionError};
 use consistory_kernel::Time;
 use consistory_protocol_api::notation::parse_duration;
-use consistory_scene::Arg;
 
 /// A comparison in the gallery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,7 +55,7 @@ pub fn open(fragment: &str) -> Result<ComparisonRun, SessionError> {
             open_item(id, query)
         }
         Some(("v", payload)) => {
-            let text = codec::decode_comparison(payload)?.text;
+            let text = codec::decode_comparison(payload)?;
             if let Some(links) = super::links_of(&text) {
                 return ComparisonRun::from_links(&links);
             }
@@ -80,7 +79,7 @@ fn open_item(id: &str, query: &str) -> Result<ComparisonRun, SessionError> {
     if let Some(pair) = super::indistinguishable::open(id, requested.unwrap_or(0)) {
         return pair;
     }
-    let not_found = || SessionError::new(ErrorMessage::UnknownScenario.text().with("name", Arg::Plain(id.to_owned())));
+    let not_found = || SessionError::new(ErrorMessage::UnknownScenario.with("name", id));
     let (item, text) = find(id).ok_or_else(not_found)?;
     let mut comparison = Comparison::parse(text)?;
     for (name, value) in &settings {

@@ -2,16 +2,11 @@
 
 use crate::api::ComparedRun;
 use consistory_kernel::{ProcessId, StepId, Time};
-use consistory_scene::{Arg, BranchLine, FeedLine, MarkKind, Scene, Text, TimelineMark, TimelineView, sort, text};
+use consistory_scene::{Arg, BranchLine, FeedLine, Scene, Text, TimelineMark, TimelineView, sort, text};
 
 /// Replaces the process ids in a text with names, because an id has meaning only within its run.
 pub fn resolve_names(text: &Text, name: &dyn Fn(ProcessId) -> String) -> Text {
-    let arg = |arg: &Arg| match arg {
-        Arg::Process(id) => Arg::Plain(name(*id)),
-        Arg::Text(inner) => Arg::Text(Box::new(resolve_names(inner, name))),
-        Arg::Number(_) | Arg::Time(_) | Arg::Plain(_) | Arg::Word(_) => arg.clone(),
-    };
-    Text { key: text.key, args: text.args.iter().map(|(placeholder, value)| (*placeholder, arg(value))).collect() }
+    text.map_args(&|arg| if let Arg::Process(id) = arg { Some(Arg::Plain(name(*id))) } else { None })
 }
 
 /// Returns the name of a process in a scene.
@@ -33,8 +28,7 @@ pub(super) fn time_of(step: StepId) -> Time {
 }
 
 fn with_run_name(entry: &ComparedRun, key: &'static str, inner: Text) -> Text {
-    let run = Arg::Text(Box::new(entry.name.clone()));
-    text!(key, run, told = inner)
+    text!(key, run = &entry.name, told = inner)
 }
 
 /// Merges the runs' timelines. The result has no bands, because terms are not comparable between runs.
@@ -51,50 +45,31 @@ pub(super) fn timeline(entries: &[ComparedRun]) -> TimelineView {
     }
 }
 
-/// A timeline mark, with the index of its run.
-struct Mark {
-    time: Time,
-    kind: MarkKind,
-    label: Text,
-    says: Text,
-    more: u32,
-    index: usize,
-}
-
 fn marks(entries: &[ComparedRun], views: &[TimelineView]) -> Vec<TimelineMark> {
-    let mut all: Vec<Mark> = Vec::new();
-    for (index, (entry, view)) in entries.iter().zip(views).enumerate() {
+    // Each mark is paired with the index of its run.
+    let mut all: Vec<(usize, TimelineMark)> = Vec::new();
+    for (run, (entry, view)) in entries.iter().zip(views).enumerate() {
         let scene = entry.session.borrow().scene();
-        let mark = |mark: &TimelineMark| {
-            let resolve = |text| resolve_names(text, &|id| process_name(&scene, id));
+        let resolve = |text| resolve_names(text, &|id| process_name(&scene, id));
+        for mark in &view.marks {
             let (label, says) = (resolve(&mark.label), resolve(&mark.says));
-            Mark { time: mark.time, kind: mark.kind, label, says, more: mark.more, index }
-        };
-        all.extend(view.marks.iter().map(mark));
+            all.push((run, TimelineMark { step: step_at(mark.time), label, says, ..*mark }));
+        }
     }
-    sort::by_key(&mut all, |mark| mark.time);
+    sort::by_key(&mut all, |(_, mark)| mark.time);
     let mut merged = Vec::new();
-    for simultaneous in all.chunk_by(|one, other| one.time == other.time) {
-        for (position, mark) in simultaneous.iter().enumerate() {
-            let is_same = |other: &&Mark| other.kind == mark.kind && other.label == mark.label;
+    for simultaneous in all.chunk_by(|(_, one), (_, other)| one.time == other.time) {
+        for (position, (run, mark)) in simultaneous.iter().enumerate() {
+            let is_same = |other: &TimelineMark| other.kind == mark.kind && other.label == mark.label;
             // A mark that every run has is shown once.
-            let has = |index: usize| simultaneous.iter().filter(is_same).any(|other| other.index == index);
-            let is_common = (0..entries.len()).all(has);
-            if is_common && simultaneous.iter().take(position).any(|other| is_same(&other)) {
-                continue;
+            let has = |run: usize| simultaneous.iter().any(|(owner, other)| *owner == run && is_same(other));
+            if !(0..entries.len()).all(has) {
+                let label = with_run_name(&entries[*run], "contest.mark", mark.label.clone());
+                let says = with_run_name(&entries[*run], "contest.line", mark.says.clone());
+                merged.push(TimelineMark { label, says, ..*mark });
+            } else if !simultaneous[..position].iter().any(|(_, other)| is_same(other)) {
+                merged.push(mark.clone());
             }
-            let attribute = |text: &Text, key| match entries.get(mark.index).filter(|_| !is_common) {
-                Some(entry) => with_run_name(entry, key, text.clone()),
-                None => text.clone(),
-            };
-            merged.push(TimelineMark {
-                step: step_at(mark.time),
-                time: mark.time,
-                kind: mark.kind,
-                label: attribute(&mark.label, "contest.mark"),
-                says: attribute(&mark.says, "contest.line"),
-                more: mark.more,
-            });
         }
     }
     merged
@@ -104,11 +79,9 @@ fn marks(entries: &[ComparedRun], views: &[TimelineView]) -> Vec<TimelineMark> {
 pub(super) fn feed(entries: &[ComparedRun], limit: usize, details: bool) -> Vec<FeedLine> {
     let mut lines: Vec<FeedLine> = Vec::new();
     for entry in entries {
-        let (scene, inner) = {
-            let session = entry.session.borrow();
-            (session.scene(), session.feed(limit, details))
-        };
-        lines.extend(inner.into_iter().map(|line| FeedLine {
+        let session = entry.session.borrow();
+        let scene = session.scene();
+        lines.extend(session.feed(limit, details).into_iter().map(|line| FeedLine {
             step: step_at(line.time),
             text: with_run_name(entry, "contest.line", resolve_names(&line.text, &|id| process_name(&scene, id))),
             ..line

@@ -24,7 +24,6 @@
 mod custom;
 mod gallery;
 mod indistinguishable;
-mod large_queries;
 mod merge;
 mod names;
 mod navigation;

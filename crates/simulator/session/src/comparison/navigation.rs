@@ -1,7 +1,7 @@
 //! Steps and jumps across several runs on one clock, to the next or previous event of any of them.
 
 use crate::SessionError;
-use crate::api::{Command, ComparedRun, Direction, Session};
+use crate::api::{Command, ComparedRun, Direction};
 use consistory_kernel::Time;
 
 /// Returns the time of the next event of any run.
@@ -17,21 +17,19 @@ pub(super) fn step_back(entries: &[ComparedRun], now: Time) -> Result<Time, Sess
 
 /// Returns the time of the last event of any run before `before`.
 fn last_event(entries: &[ComparedRun], before: Time) -> Result<Option<Time>, SessionError> {
+    let Some(until) = before.checked_sub(1) else { return Ok(None) };
     let mut last = None;
     for entry in entries {
-        last = last.max(event_before(&mut **entry.session.borrow_mut(), before)?);
+        let mut session = entry.session.borrow_mut();
+        session.apply(Command::Seek { to: until })?;
+        let steps = session.step();
+        session.apply(Command::Step(Direction::Back))?;
+        // A run at its start cannot step back.
+        if session.step() != steps {
+            last = last.max(session.next_event());
+        }
     }
     Ok(last)
-}
-
-/// Returns the time of a run's last event before `before`.
-fn event_before(session: &mut dyn Session, before: Time) -> Result<Option<Time>, SessionError> {
-    let Some(until) = before.checked_sub(1) else { return Ok(None) };
-    session.apply(Command::Seek { to: until })?;
-    let steps = session.step();
-    session.apply(Command::Step(Direction::Back))?;
-    // A run at its start cannot step back.
-    Ok(if session.step() == steps { None } else { session.next_event() })
 }
 
 /// Returns the time of the next or previous notable event of any run. May move the cursors as a side effect.

@@ -89,10 +89,8 @@ impl ComparisonRun {
             return Err(error.clone());
         }
         for (entry, result) in self.entries.iter_mut().zip(results) {
-            if result.is_err() {
-                // Count the statement among those that this run has skipped.
-                entry.left_out += 1;
-            }
+            // Count the statement among those that this run has skipped.
+            entry.left_out += usize::from(result.is_err());
         }
         // If the pair is a bundled example, `origin` refers to that example. The edited runs no longer match it.
         self.origin = None;

@@ -5,7 +5,7 @@ use crate::scenario::spelling::StandardText;
 use crate::scenario::{Caption, ClampedTimes, CustomText, Keyword, TIME_MAX, expected};
 use crate::{ErrorMessage, SessionError};
 use consistory_kernel::{Moment, Time};
-use consistory_scene::Arg;
+use consistory_scene::{Arg, text};
 use core::ops::RangeInclusive;
 
 /// The maximum size of a text, in bytes and in lines.
@@ -16,6 +16,7 @@ const LINES_MAX: usize = 2_000;
 const PARTICIPANTS: RangeInclusive<usize> = 2..=8;
 
 /// A parsed comparison that borrows its text.
+#[derive(Default)]
 pub(crate) struct Draft<'a> {
     /// Comment lines at the top.
     pub(super) about: Vec<&'a str>,
@@ -81,10 +82,7 @@ pub(super) fn parse_draft(text: &str) -> Result<Draft<'_>, SessionError> {
 impl<'a> Draft<'a> {
     /// Parses the first line, such as `versus raft, primary-backup acks=1`.
     fn parse_versus(tokens: &mut Tokens<'a>) -> Result<Self, SessionError> {
-        let keyword = tokens.require(expected::VERSUS)?;
-        if keyword.text != Keyword::Versus.text() {
-            return Err(keyword.unexpected(expected::VERSUS));
-        }
+        let keyword = tokens.require_word(Keyword::Versus.text(), expected::VERSUS)?;
         let mut participants = Vec::new();
         let mut open: Option<DraftParticipant<'a>> = None;
         for token in tokens.rest() {
@@ -102,19 +100,9 @@ impl<'a> Draft<'a> {
         }
         participants.extend(open);
         if !PARTICIPANTS.contains(&participants.len()) {
-            let count = Arg::Number(i64::try_from(participants.len()).unwrap_or(i64::MAX));
-            return Err(keyword.error(ErrorMessage::ParticipantCount.text().with("count", count)));
+            return Err(keyword.error(text!(ErrorMessage::ParticipantCount.key(), count = participants.len())));
         }
-        Ok(Self {
-            about: Vec::new(),
-            title: None,
-            participants,
-            settings: Vec::new(),
-            steps: Vec::new(),
-            until: 0,
-            cursor: None,
-            clamped: ClampedTimes::default(),
-        })
+        Ok(Self { participants, ..Self::default() })
     }
 
     /// Parses a line after the first.

@@ -7,6 +7,9 @@ use crate::api::{
     Command, ComparedRun, Comparison, ComparisonRun, Direction, EditCommand, Origin, Session, Topics, Violation,
     Walkthrough,
 };
+use crate::links::address::query_text;
+use crate::links::codec::{Codec, encode_comparison};
+use crate::links::payload::ViewState;
 use crate::scenario::CustomText;
 use crate::scenario::SettingNotice;
 use crate::scenario::rules::Rule;
@@ -15,7 +18,8 @@ use crate::views::halt::Halt;
 use crate::views::spacetime::{EventPoints, Selection};
 use consistory_checks::Object;
 use consistory_kernel::{Counters, Digest, ProcessId, StepId, Time};
-use consistory_scene::{Arg, Card, Check, ColourScheme, FeedLine, Metric, Scene, Text, TimelineView, text};
+use consistory_protocol_api::notation::duration_text;
+use consistory_scene::{Card, Check, ColourScheme, FeedLine, Metric, Scene, Text, TimelineView, text};
 use std::cell::Ref;
 use std::rc::Rc;
 
@@ -28,15 +32,9 @@ impl ComparisonRun {
         let standard = standard_text(text);
         let draft = parse_draft(standard.text()).map_err(|error| standard.explain(error, &[]))?;
         let explain = |error| standard.explain(error, &start::specs(&draft).unwrap_or_default());
-        let entries = start::start_all(&draft).map_err(explain)?;
-        Ok(Self {
-            comparison: Comparison::from_draft(&draft),
-            entries,
-            origin: None,
-            interruption: None,
-            clamped: draft.clamped,
-            is_pair: false,
-        })
+        let (entries, _) = start::start_all(&draft, Time::MAX).map_err(explain)?;
+        let comparison = Comparison::from_draft(&draft);
+        Ok(Self { comparison, entries, origin: None, interruption: None, clamped: draft.clamped, is_pair: false })
     }
 
     /// Opens a comparison whose text the user has not seen. Errors have no position.
@@ -86,7 +84,7 @@ impl ComparisonRun {
     /// skipped and removed, so that the text stays valid. Returns the definition that it replaces.
     fn replay(&mut self, mut comparison: Comparison) -> Result<Comparison, SessionError> {
         let text = comparison.print();
-        let started = parse_draft(&text).and_then(|draft| start::start_after_action(&draft, self.now()));
+        let started = parse_draft(&text).and_then(|draft| start::start_all(&draft, self.now()));
         let (entries, inapplicable) = started.map_err(SessionError::without_position)?;
         for index in inapplicable.into_iter().rev() {
             comparison.script.remove(index);
@@ -119,7 +117,7 @@ impl ComparisonRun {
     }
 
     /// Returns the run that represents all the others. A comparison has at least two.
-    pub(super) fn first(&self) -> Ref<'_, Box<dyn Session>> {
+    pub(crate) fn first(&self) -> Ref<'_, Box<dyn Session>> {
         self.entries[0].session.borrow()
     }
 
@@ -132,13 +130,29 @@ impl ComparisonRun {
         self.entries.iter().flat_map(|entry| query(&**entry.session.borrow())).collect()
     }
 
-    /// Concatenates a string from each run.
-    pub(super) fn concat_strings(&self, query: impl Fn(&dyn Session) -> String) -> String {
-        self.entries.iter().map(|entry| query(&**entry.session.borrow())).collect()
+    /// Returns the events of all runs as JSON Lines, one run after another.
+    pub fn trace(&self) -> String {
+        self.entries.iter().map(|entry| entry.session.borrow().trace()).collect()
+    }
+
+    /// Returns the transcripts of all runs, one after another.
+    pub fn transcript(&self) -> String {
+        self.entries.iter().map(|entry| entry.session.borrow().transcript()).collect()
+    }
+
+    /// Returns a URL fragment for sharing the comparison. A bundled one has the short address `#/vs/ID`, but only while
+    /// the user has not interrupted its script. Any other link, `#/v/…`, must contain the comparison's whole text.
+    pub fn link(&self, _: ViewState, _: Codec) -> String {
+        if let (Some(origin), None) = (&self.origin, &self.interruption) {
+            let moved_to = (self.now() != origin.cursor).then(|| duration_text(self.now()));
+            return format!("#/vs/{}{}", origin.id, query_text(&origin.settings, moved_to));
+        }
+        let has_custom_narration = self.comparison.title.is_some() || self.comparison.captions().next().is_some();
+        format!("#/v/{}", encode_comparison(&self.scenario_text(), has_custom_narration))
     }
 
     /// Returns the text to share, which opens at the current cursor.
-    pub(super) fn text_at_cursor(&self) -> String {
+    pub fn scenario_text(&self) -> String {
         if self.is_pair {
             return self.pair_text();
         }
@@ -326,8 +340,7 @@ impl Session for ComparisonRun {
         let of_entry = |entry: &ComparedRun| {
             let mut notices = entry.session.borrow().setting_notices();
             for notice in &mut notices {
-                let [system, text] = [&entry.name, &notice.text].map(|text| Arg::Text(Box::new(text.clone())));
-                notice.text = text!("setting.in_system", system, notice = text);
+                notice.text = text!("setting.in_system", system = &entry.name, notice = &notice.text);
                 notice.is_warning &= !is_from_gallery;
             }
             notices

@@ -3,44 +3,31 @@
 use super::merge::resolve_names;
 use super::names;
 use super::parse::{Draft, DraftParticipant, DraftStep};
-use crate::api::{ComparedRun, Participant, Session};
+use crate::api::{ComparedRun, Participant};
 use crate::live::LiveRun;
 use crate::registry;
-use crate::scenario::parameters::ParameterInfo;
 use crate::scenario::parse::{Setting, Statement};
 use crate::scenario::{at_token, edits, edits_of, order, parameters};
 use crate::{ErrorMessage, SessionError};
-use consistory_kernel::{Edit, EditError, MEMORY_MAX, Moment, Time};
+use consistory_kernel::{Edit, MEMORY_MAX, Moment, Time};
 use consistory_protocol_api::{AnySetup, AnySpec, Names, Recording};
-use consistory_scene::Arg;
 use std::cell::RefCell;
 use std::rc::Rc;
 
 /// A participant that has executed the script.
 struct Started {
-    spec: &'static AnySpec,
-    parameters: Vec<ParameterInfo>,
-    session: Box<dyn Session>,
+    entry: ComparedRun,
     /// For each step of the draft, the error if this participant skipped it.
     skipped: Vec<Option<SessionError>>,
 }
 
-/// Executes the script for every participant, and moves the cursors to the initial time.
-pub(super) fn start_all(draft: &Draft<'_>) -> Result<Vec<ComparedRun>, SessionError> {
-    start_after_action(draft, Time::MAX).map(|(entries, _)| entries)
-}
-
-/// Does the same after an action of the user at `time`, which may have made later steps inapplicable to every
-/// participant. Also returns the indices of those steps.
-pub(super) fn start_after_action(
-    draft: &Draft<'_>,
-    time: Time,
-) -> Result<(Vec<ComparedRun>, Vec<usize>), SessionError> {
+/// Executes the script for every participant, and moves the cursors to the initial time. An action of the user at
+/// `time` may have made later steps inapplicable to every participant. Also returns the indices of those steps.
+pub(super) fn start_all(draft: &Draft<'_>, time: Time) -> Result<(Vec<ComparedRun>, Vec<usize>), SessionError> {
     let specs = specs(draft)?;
     for (name, _) in &draft.settings {
         if !specs.iter().any(|spec| parameters::has_parameter(spec, name.text)) {
-            let unknown = Arg::Plain(name.text.to_owned());
-            return Err(name.error(ErrorMessage::UnknownSharedParameter.text().with("name", unknown)));
+            return Err(name.error(ErrorMessage::UnknownSharedParameter.with("name", name.text)));
         }
     }
     let started = draft.participants.iter().zip(specs).map(|(participant, spec)| start_one(spec, draft, participant));
@@ -58,31 +45,7 @@ pub(super) fn start_after_action(
             inapplicable.push(index);
         }
     }
-    let entries = draft
-        .participants
-        .iter()
-        .zip(started)
-        .map(|(participant, started)| {
-            entry(
-                participant,
-                started,
-                draft.participants.iter().all(|other| other.protocol.text == participant.protocol.text),
-            )
-        })
-        .collect();
-    Ok((entries, inapplicable))
-}
-
-fn entry(participant: &DraftParticipant<'_>, started: Started, all_same_protocol: bool) -> ComparedRun {
-    let owned = |(name, value): &Setting<'_>| (name.text.to_owned(), value.text.to_owned());
-    let settings: Vec<(String, String)> = participant.settings.iter().map(owned).collect();
-    let name = names::participant_name(started.spec, &started.parameters, &settings, all_same_protocol);
-    ComparedRun {
-        name,
-        contestant: Participant { protocol: participant.protocol.text.to_owned(), settings },
-        session: Rc::new(RefCell::new(started.session)),
-        left_out: started.skipped.iter().flatten().count(),
-    }
+    Ok((started.into_iter().map(|started| started.entry).collect(), inapplicable))
 }
 
 /// Returns the participants' protocols. The error lists all missing code, so that it can be fetched together.
@@ -126,8 +89,15 @@ fn start_one(
     timeline.advance(draft.until);
     timeline.seek(Moment::after(draft.cursor.unwrap_or(0)));
     let parameters = parameters::describe(&setup, timeline.world());
-    let session = Box::new(LiveRun::from_timeline(setup, timeline));
-    Ok(Started { spec, parameters, session, skipped })
+    let contestant = Participant::from_draft(participant);
+    let all_same_protocol = draft.participants.iter().all(|other| other.protocol.text == participant.protocol.text);
+    let entry = ComparedRun {
+        name: names::participant_name(spec, &parameters, &contestant.settings, all_same_protocol),
+        contestant,
+        session: Rc::new(RefCell::new(Box::new(LiveRun::from_timeline(setup, timeline)))),
+        left_out: skipped.iter().flatten().count(),
+    };
+    Ok(Started { entry, skipped })
 }
 
 /// Executes one step atomically: all of its edits, or none.
@@ -137,7 +107,7 @@ fn execute_step(setup: &AnySetup, step: &DraftStep<'_>, timeline: &mut Recording
     };
     let pending: Vec<Edit> = match &step.statement {
         Statement::Set(settings) => settings.iter().map(to_edit).collect::<Result<_, _>>()?,
-        Statement::Act(action) => edits_of(setup, action, timeline.world())?,
+        Statement::Act(action) => edits_of(setup, action, Some(timeline.world()))?,
         Statement::Run(_) | Statement::Await(..) | Statement::Expect(_) | Statement::Say(_) | Statement::Cursor(_) => {
             Vec::new()
         }
@@ -146,15 +116,9 @@ fn execute_step(setup: &AnySetup, step: &DraftStep<'_>, timeline: &mut Recording
         }
         Statement::Directive(keyword, arguments) => vec![order(setup, *keyword, arguments)?],
     };
-    let rejected = |error: EditError, limits| at_token(edits::edit_error(error, limits), step.token);
-    for edit in &pending {
-        timeline.world().check(edit).map_err(|error| rejected(error, edits::limits(edit)))?;
-    }
-    for edit in pending {
-        let limits = edits::limits(&edit);
-        timeline.edit(edit).map_err(|error| rejected(error, limits))?;
-    }
-    Ok(())
+    let at_step = |error| at_token(error, step.token);
+    pending.iter().try_for_each(|edit| edits::check(timeline.world(), edit)).map_err(at_step)?;
+    pending.into_iter().try_for_each(|edit| edits::apply(timeline, edit)).map_err(at_step)
 }
 
 /// Replaces the process ids in an error with names, because the caller may resolve ids against another participant.

@@ -1,9 +1,9 @@
 //! Parses, prints and extends the definition of a comparison.
 
-use super::parse::{Draft, canonical, parse_draft, standard_text};
+use super::parse::{Draft, DraftParticipant, canonical, parse_draft, standard_text};
 use crate::SessionError;
 use crate::api::{Comparison, Participant, ScriptStep};
-use crate::scenario::parse::{Statement, Tokens, line};
+use crate::scenario::parse::{Setting, Statement, Tokens, line};
 use crate::scenario::spelling::standard_statement;
 use crate::scenario::{Caption, CustomText};
 use consistory_kernel::Time;
@@ -18,17 +18,10 @@ impl Comparison {
     }
 
     pub(super) fn from_draft(draft: &Draft<'_>) -> Self {
-        let owned = |settings: &[crate::scenario::parse::Setting<'_>]| {
-            settings.iter().map(|(name, value)| (name.text.to_owned(), value.text.to_owned())).collect()
-        };
-        let participants = draft.participants.iter().map(|participant| Participant {
-            protocol: participant.protocol.text.to_owned(),
-            settings: owned(&participant.settings),
-        });
         Self {
             about: draft.about.iter().map(|line| (*line).to_owned()).collect(),
             title: draft.title.clone(),
-            contestants: participants.collect(),
+            contestants: draft.participants.iter().map(Participant::from_draft).collect(),
             settings: owned(&draft.settings),
             script: draft.steps.iter().map(|step| ScriptStep { at: step.at, statement: step.text.clone() }).collect(),
             until: draft.until,
@@ -87,11 +80,19 @@ impl Comparison {
 }
 
 impl Participant {
+    pub(super) fn from_draft(draft: &DraftParticipant<'_>) -> Self {
+        Self { protocol: draft.protocol.text.to_owned(), settings: owned(&draft.settings) }
+    }
+
     /// Formats the participant as it appears after `versus`.
     pub fn print(&self) -> String {
         let parts = [self.protocol.clone(), assignments(&self.settings)];
         parts.iter().filter(|part| !part.is_empty()).map(String::as_str).collect::<Vec<_>>().join(" ")
     }
+}
+
+fn owned(settings: &[Setting<'_>]) -> Vec<(String, String)> {
+    settings.iter().map(|(name, value)| (name.text.to_owned(), value.text.to_owned())).collect()
 }
 
 /// Returns the text of a step, if it is a line of narration.

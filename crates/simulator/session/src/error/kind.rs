@@ -3,7 +3,7 @@
 //! Errors are built from the table below, and classified by looking up their translation key in it. No other code names
 //! these keys.
 
-use consistory_scene::Text;
+use consistory_scene::{Arg, Text};
 
 /// Defines [`ErrorKind`] and [`ErrorMessage`] from one table, which lists each kind with its messages and their
 /// translation keys.
@@ -212,6 +212,11 @@ impl ErrorMessage {
     /// Returns its text, to which the caller adds the arguments.
     pub fn text(self) -> Text {
         Text::key(self.key())
+    }
+
+    /// Returns its text with a first argument, which is the same in every language.
+    pub(crate) fn with(self, name: &'static str, value: &str) -> Text {
+        self.text().with(name, Arg::Plain(value.to_owned()))
     }
 }
 

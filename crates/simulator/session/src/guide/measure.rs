@@ -177,11 +177,8 @@ impl Check {
             }
             Measure::Explained(model) => {
                 let verdicts = check_history(&self.history(run)).models;
-                verdicts
-                    .iter()
-                    .find(|verdict| verdict.id == model.id())
-                    .and_then(|verdict| verdict.holds)
-                    .map(u64::from)
+                let verdict = verdicts.iter().find(|verdict| verdict.id == model.id());
+                verdict.and_then(|verdict| verdict.holds).map(u64::from)
             }
             Measure::Broken => {
                 let RunSummary { violated, given_up, .. } = RunSummary::from_session(run);

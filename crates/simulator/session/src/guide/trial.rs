@@ -53,14 +53,12 @@ pub struct Trial {
 }
 
 impl Trial {
-    pub(super) const fn new(
-        id: &'static str,
-        name: &'static str,
-        check: Check,
-        script: &'static [Step],
-        duration_ms: u64,
-    ) -> Self {
-        Self { id, name, settings: "", replicas: None, script, duration_ms, check }
+    pub(super) const fn new(id: &'static str, name: &'static str, check: Check) -> Self {
+        Self { id, name, settings: "", replicas: None, script: &[], duration_ms: 0, check }
+    }
+
+    pub(super) const fn running(self, duration_ms: u64, script: &'static [Step]) -> Self {
+        Self { script, duration_ms, ..self }
     }
 
     pub(super) const fn with_settings(self, settings: &'static str) -> Self {

@@ -45,6 +45,13 @@ pub(crate) fn query_pairs(query: &str) -> impl Iterator<Item = (&str, &str)> {
     query.split('&').filter(|pair| !pair.is_empty()).map(|pair| pair.split_once('=').unwrap_or((pair, "")))
 }
 
+/// Returns the query of a bundled run's address, with its question mark, or nothing if the run is as it opens.
+pub(crate) fn query_text(settings: &[(String, String)], cursor: Option<String>) -> String {
+    let settings = settings.iter().map(|(name, value)| format!("{name}={value}"));
+    let pairs: Vec<String> = settings.chain(cursor.map(|time| format!("t={time}"))).collect();
+    if pairs.is_empty() { String::new() } else { format!("?{}", pairs.join("&")) }
+}
+
 /// Returns the name of the node whose view a URL fragment asks for, as in `#/p/raft?as=n2`.
 pub fn viewer_of(fragment: &str) -> Option<String> {
     query_value(fragment, VIEWER)

@@ -5,7 +5,7 @@
 //! It is always a letter or digit, so the decoder can detect a truncated link and ignore trailing punctuation. Decoding
 //! is bounded in memory and time, and never panics.
 
-use crate::links::payload::{ComparisonV1, RunV2};
+use crate::links::payload::RunV2;
 use crate::links::saved::{SavedRunV1, SavedRunV2, SavedRunV3};
 use crate::{ErrorMessage, SessionError};
 use base64ct::{Base64UrlUnpadded, Encoding};
@@ -75,15 +75,13 @@ pub fn link_from_bytes(bytes: &[u8], flag: u8) -> String {
 
 /// Returns a link of the given version with a valid checksum around arbitrary bytes.
 pub fn link_from_versioned_bytes(version: char, bytes: &[u8], flag: u8) -> String {
-    let mut sealed = vec![flag];
-    sealed.extend_from_slice(bytes);
-    format!("#/s/{}", seal(version, &sealed))
+    format!("#/s/{}", seal(version, flag, bytes))
 }
 
-/// Encodes `bytes` as link text: the version, the bytes in base64url, and the check character.
-fn seal(version: char, bytes: &[u8]) -> String {
+/// Encodes `bytes` as link text: the version, the flag and the bytes in base64url, and the check character.
+fn seal(version: char, flag: u8, bytes: &[u8]) -> String {
     let mut text = String::from(version);
-    text.push_str(&Base64UrlUnpadded::encode_string(bytes));
+    text.push_str(&Base64UrlUnpadded::encode_string(&[&[flag], bytes].concat()));
     text.push(check_char(&text));
     text
 }
@@ -108,24 +106,16 @@ pub(crate) fn decode_saved(text: &str) -> Result<SavedRunV3, SessionError> {
     Ok(SavedRunV3 { run, plans: Vec::new() })
 }
 
-/// Encodes a comparison as the text of a link.
-pub(crate) fn encode_comparison(comparison: &ComparisonV1, has_custom_text: bool) -> String {
-    serialize(if has_custom_text { VERSION_CUSTOM_TEXT } else { VERSION }, comparison)
+/// Encodes a comparison's canonical text as the text of a link.
+pub(crate) fn encode_comparison(comparison: &str, has_custom_text: bool) -> String {
+    serialize(if has_custom_text { VERSION_CUSTOM_TEXT } else { VERSION }, &comparison)
 }
 
 /// Serialises a value into link text, deflated if that is shorter.
 fn serialize(version: char, value: &impl Serialize) -> String {
     let Ok(plain) = postcard::to_allocvec(value) else { return String::new() };
     let deflated = miniz_oxide::deflate::compress_to_vec(&plain, 9);
-    let mut bytes = Vec::with_capacity(plain.len() + 1);
-    if deflated.len() < plain.len() {
-        bytes.push(DEFLATED);
-        bytes.extend_from_slice(&deflated);
-    } else {
-        bytes.push(PLAIN);
-        bytes.extend_from_slice(&plain);
-    }
-    seal(version, &bytes)
+    if deflated.len() < plain.len() { seal(version, DEFLATED, &deflated) } else { seal(version, PLAIN, &plain) }
 }
 
 /// Decodes the link of a run.
@@ -140,8 +130,8 @@ fn decode(text: &str) -> Result<RunV2, SessionError> {
     Ok(run)
 }
 
-/// Decodes the link of a comparison.
-pub(crate) fn decode_comparison(text: &str) -> Result<ComparisonV1, SessionError> {
+/// Decodes the link of a comparison into its canonical text.
+pub(crate) fn decode_comparison(text: &str) -> Result<String, SessionError> {
     decode_prefix(text, |_, plain| deserialize_exact(plain))
 }
 

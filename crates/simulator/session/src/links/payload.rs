@@ -10,7 +10,7 @@ use consistory_kernel::{
 };
 use consistory_protocol_api::notation::duration_text;
 use consistory_protocol_api::{AnySetup, AnySpec, Recording};
-use consistory_scene::{Arg, sort};
+use consistory_scene::sort;
 use serde::{Deserialize, Serialize};
 
 /// The viewer's settings that a link stores.
@@ -52,13 +52,6 @@ pub struct RunV2 {
     pub run: RunV1,
     /// The title and narration as lines of the scenario language. Empty if there are none.
     pub words: String,
-}
-
-/// Version 1 of a comparison.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ComparisonV1 {
-    /// Its canonical text.
-    pub text: String,
 }
 
 /// Version 1 of an edit.
@@ -289,7 +282,7 @@ fn encode_ties(moment: Moment) -> u32 {
 }
 
 fn unknown(action: &str) -> SessionError {
-    SessionError::new(ErrorMessage::UnknownInLink.text().with("what", Arg::Plain(action.to_owned())))
+    SessionError::new(ErrorMessage::UnknownInLink.with("what", action))
 }
 
 fn encode_action(setup: &AnySetup, edit: &Edit) -> Option<ActionV1> {

@@ -136,12 +136,8 @@ fn describe_unsafe_settings(setup: &AnySetup, world: &AnyWorld) -> Option<Text> 
 /// Finds the first of `candidates` whose value can be copied into `safe` without making that setup unsafe. Returns the
 /// candidate's index and the changed setup.
 fn first_safe_copy(safe: &AnySetup, candidates: &[&ParameterInfo]) -> Option<(usize, AnySetup)> {
-    for (index, parameter) in candidates.iter().enumerate() {
-        if let Some(still_safe) = safely_changed(safe, parameter.name, &parameter.value) {
-            return Some((index, still_safe));
-        }
-    }
-    None
+    let copy = |(index, one): (usize, &&ParameterInfo)| Some((index, safely_changed(safe, one.name, &one.value)?));
+    candidates.iter().enumerate().find_map(copy)
 }
 
 /// Tries to make a setup safe by giving one parameter an extreme value. Returns the first safe result.

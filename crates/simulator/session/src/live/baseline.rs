@@ -133,7 +133,7 @@ impl LiveRun {
         self.timeline.branch_off();
         for (moment, edit) in &self.baseline.edits {
             self.timeline.seek(*moment);
-            self.timeline.edit(edit.clone()).map_err(|error| edits::edit_error(error, edits::limits(edit)))?;
+            edits::apply(&mut self.timeline, edit.clone())?;
         }
         self.timeline.advance(self.captions.last().map_or(0, |(time, _)| *time));
         Ok(())

@@ -69,15 +69,11 @@ pub(super) fn add_commit_times(timeline: &Recording, cards: &mut [Card]) {
     let indices = || strips.clone().flat_map(|strip| &strip.cells).filter(|cell| cell.committed).map(|cell| cell.index);
     let (Some(first), Some(last)) = (indices().min(), indices().max()) else { return };
     let commits = commits(timeline, first, last - first + 1);
-    let cells = cards
-        .iter_mut()
-        .filter(|card| card.log().is_some())
-        .filter_map(|card| card.strip.as_mut())
-        .flat_map(|strip| &mut strip.cells);
+    let with_logs = cards.iter_mut().filter(|card| card.log().is_some());
+    let cells = with_logs.filter_map(|card| card.strip.as_mut()).flat_map(|strip| &mut strip.cells);
     for cell in cells.filter(|cell| cell.committed) {
         if let Some((_, time)) = commits[(cell.index - first) as usize] {
-            let title = Arg::Text(Box::new(cell.title.clone()));
-            cell.title = text!("inspect.committed_cell", title, time = Arg::Time(time));
+            cell.title = text!("inspect.committed_cell", title = &cell.title, time = Arg::Time(time));
         }
     }
 }

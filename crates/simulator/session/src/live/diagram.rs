@@ -26,8 +26,8 @@ pub(super) struct DiagramCache {
     diagram: Option<Rc<Diagram>>,
     /// The arrangement (ring or rows) of the first diagram that was built. All later diagrams of the run reuse it.
     arrangement: Option<Arrangement>,
-    /// The latest violation and its alert. The inner `None` records that this violation has no alert.
-    alert: Option<(AlertKey, Option<Alert>)>,
+    /// The alert of the latest violation, if it has one.
+    alert: Cached<AlertKey, Option<Alert>>,
     caption: Option<Caption>,
 }
 
@@ -88,12 +88,8 @@ impl LiveRun {
     pub(super) fn cached_diagram(&self, selected: Option<ProcessId>) -> Option<Rc<Diagram>> {
         let timeline = &self.timeline;
         let mut cache = self.diagram_cache.borrow_mut();
-        let key = Some(DiagramKey {
-            branch: timeline.current(),
-            step: timeline.world().steps(),
-            tick: self.diagram_tick(),
-            selected,
-        });
+        let (branch, step) = (timeline.current(), timeline.world().steps());
+        let key = Some(DiagramKey { branch, step, tick: self.diagram_tick(), selected });
         if cache.key == key {
             return cache.diagram.clone();
         }
@@ -104,9 +100,7 @@ impl LiveRun {
             let diagram = diagram.alert(alert).queues(queues(timeline.world()));
             let arrangement = *cache.arrangement.get_or_insert_with(|| self.arrangement(&diagram));
             let diagram = diagram.arranged(arrangement);
-            let is_at_cursor =
-                |caption: &&Caption| caption.branch == timeline.current() && caption.step == timeline.world().steps();
-            match cache.caption.as_ref().filter(is_at_cursor) {
+            match cache.caption.as_ref().filter(|caption| caption.branch == branch && caption.step == step) {
                 Some(caption) => diagram.note(caption.sentence.clone()),
                 None if hidden.iter().any(|detail| detail == CAPTION) => diagram.note(Text::plain("")),
                 None => diagram,
@@ -132,14 +126,10 @@ impl LiveRun {
 
 impl DiagramCache {
     /// Returns the alert of the run's main violation.
-    fn alert(&mut self, timeline: &Recording) -> Option<Alert> {
+    fn alert(&self, timeline: &Recording) -> Option<Alert> {
         let violation = main_violation(timeline)?;
         let key = AlertKey { branch: timeline.current(), step: violation.step, property: violation.property };
-        if self.alert.as_ref().is_none_or(|(cached, _)| *cached != key) {
-            self.alert = Some((key, alert(timeline, violation)));
-        }
-        let (_, alert) = self.alert.as_ref()?;
-        Some(alert.clone()?.aged(age(timeline, violation)))
+        Some(self.alert.get(key, || alert(timeline, violation))?.aged(age(timeline, violation)))
     }
 }
 

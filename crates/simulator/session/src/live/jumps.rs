@@ -13,13 +13,10 @@ impl LiveRun {
     pub(super) fn jump(&mut self, direction: Direction) -> Result<(), SessionError> {
         let steps = self.timeline.world().steps();
         match direction {
-            Direction::Back => {
-                let before = self.marked_before(steps);
-                match before {
-                    Some(step) => self.timeline.seek_step(step),
-                    None => self.timeline.seek(Moment::after(0)),
-                }
-            }
+            Direction::Back => match self.marked_before(steps) {
+                Some(step) => self.timeline.seek_step(step),
+                None => self.timeline.seek(Moment::after(0)),
+            },
             Direction::Forward => {
                 let has_scheduled = self.timeline.next_scheduled().is_some();
                 // A scheduled edit changes what follows it, so the search continues from each in turn.

@@ -2,9 +2,9 @@
 //!
 //! A *routine* message belongs to a periodic exchange in which nothing notable happens, such as a heartbeat.
 
+use crate::views::feed::find_invocation;
 use consistory_kernel::{
-    AnyWorld, Body, Flight, LossCause, MessageId, Opaque, OperationStage, ProcessId, ProcessStatus, Response, StepId,
-    StepKind, StepRecord, notes,
+    AnyWorld, Body, Flight, LossCause, MessageId, ProcessStatus, Response, StepId, StepKind, StepRecord, notes,
 };
 use consistory_protocol_api::Recording;
 use consistory_protocol_api::diagram::sides;
@@ -150,24 +150,14 @@ pub fn label(timeline: &Recording, world: &AnyWorld, flight: &Flight) -> Text {
         Body::Request { op, .. } => spec.request_label(op),
         Body::Response { serial, answer } => match (answer, answer.error()) {
             (_, Some(error)) => Text::key(error.word),
-            (Response::Done(reply), None) => invoked_operation(timeline, flight.to, *serial)
-                .map_or_else(|| Text::key("message.response"), |op| spec.response_label(op, reply)),
+            // The client may already have stopped waiting for its operation, so the journal is searched for it.
+            (Response::Done(reply), None) => {
+                find_invocation(timeline, timeline.current(), timeline.world().steps(), flight.to, *serial)
+                    .map_or_else(|| Text::key("message.response"), |op| spec.response_label(op, reply))
+            }
             (Response::Redirect(Some(node)), None) => text!("diagram.redirect", node = *node),
             (Response::Redirect(None), None) => Text::key("diagram.redirect.unknown"),
             (Response::Failed, None) => Text::key("diagram.rejection"),
         },
     }
-}
-
-/// Returns the operation that `client` invoked under the number `serial`. The operation is looked up in the journal,
-/// because the client may already have stopped waiting for it while the response is still in flight.
-fn invoked_operation(timeline: &Recording, client: ProcessId, serial: u32) -> Option<&Opaque> {
-    let steps = timeline.world().steps();
-    let segments = timeline.path().into_iter().rev();
-    let latest_first =
-        segments.flat_map(|segment| segment.journal.operations_before(segment.until.min(steps)).iter().rev());
-    latest_first.filter(|event| event.client == client && event.serial == serial).find_map(|event| match &event.stage {
-        OperationStage::Invoked(op) => Some(op),
-        OperationStage::Ended(_) => None,
-    })
 }

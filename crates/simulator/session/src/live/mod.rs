@@ -12,7 +12,6 @@ mod narrate;
 mod panel_cache;
 mod panels;
 mod provenance;
-mod queries;
 mod replay;
 mod run;
 pub mod sandbox;

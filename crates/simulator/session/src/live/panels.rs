@@ -178,7 +178,7 @@ fn finding_label(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord) -
 }
 
 fn process_label(id: ProcessId) -> Text {
-    Text { key: "plain", args: vec![("text", Arg::Process(id))] }
+    text!("plain", text = id)
 }
 
 fn branch_line(timeline: &Recording, branch: BranchInfo, current: bool) -> BranchLine {
@@ -257,10 +257,6 @@ fn changes_settings(edit: &Edit) -> bool {
     matches!(edit, Tune(..) | Patience(..) | Latency(_) | LinkLatency(..) | Loss(_) | Reordering(_) | Calm)
 }
 
-pub(super) fn findings(timeline: &Recording) -> Vec<Violation> {
-    timeline.world().violations().iter().filter_map(|violation| finding(timeline, violation)).collect()
-}
-
 /// Describes a violation. Returns `None` if the run only reached a limit.
 pub(super) fn finding(timeline: &Recording, violation: &consistory_kernel::Violation) -> Option<Violation> {
     let property = timeline.spec.properties.get(usize::from(violation.property))?.id;
@@ -282,7 +278,7 @@ fn inspect_entry(timeline: &Recording, id: ProcessId, index: u32) -> Option<Insp
     let row = matrix.rows.iter().find(|row| row.id == id)?;
     let cell = row.cells.iter().find(|cell| cell.index == index)?;
     let title = text!("inspect.entry", index = Arg::Number(i64::from(index)), node = id);
-    let mut fields = vec![Field { name: Text::key("inspect.holds"), value: cell.title.clone() }];
+    let mut fields = vec![field("inspect.holds", cell.title.clone())];
     let mut causes = Vec::new();
     if let Some((time, is_known)) = matrix.commit_of(cell) {
         let key = if is_known { "inspect.committed" } else { "inspect.committed_elsewhere" };
@@ -296,38 +292,28 @@ fn inspect_entry(timeline: &Recording, id: ProcessId, index: u32) -> Option<Insp
 
 fn inspect_process(timeline: &Recording, id: ProcessId) -> Option<Inspection> {
     let world = timeline.world();
-    let title = Text { key: "plain", args: vec![("text", Arg::Process(id))] };
+    let title = process_label(id);
     let causes = recent_lines(timeline, id);
     if let Some(client) = world.client(id) {
-        let target = Field { name: Text::key("inspect.asks"), value: process_label(client.target) };
-        let serial = Field { name: Text::key("inspect.serial"), value: Text::plain(client.serial.to_string()) };
-        let waiting = Field { name: Text::key("inspect.waiting"), value: Text::plain(client.queue.len().to_string()) };
+        let target = field("inspect.asks", process_label(client.target));
+        let serial = field("inspect.serial", Text::plain(client.serial.to_string()));
+        let waiting = field("inspect.waiting", Text::plain(client.queue.len().to_string()));
         return Some(Inspection { title, fields: vec![target, serial, waiting], causes });
     }
     let fields = if let Some(fields) = registry::answers(timeline.spec.id)?.node_fields(world, id) {
         fields
     } else {
         world.process(id)?;
-        vec![Field { name: Text::key("inspect.status"), value: Text::key(scene_builder::status_key(world, id)) }]
+        vec![field("inspect.status", Text::key(scene_builder::status_key(world, id)))]
     };
     Some(Inspection { title, fields, causes })
 }
 
 /// Returns the most recent feed lines of a process, newest first.
 fn recent_lines(timeline: &Recording, id: ProcessId) -> Vec<FeedLine> {
-    let steps = timeline.world().steps();
-    let mut lines = Vec::new();
-    for step in (0..steps.0).rev().map(StepId) {
-        if timeline.record(step).is_none_or(|record| record.actor != id) {
-            continue;
-        }
-        lines.extend(feed::of_step(timeline, step).into_iter().rev());
-        if lines.len() >= CAUSES_MAX {
-            break;
-        }
-    }
-    lines.truncate(CAUSES_MAX);
-    lines
+    let steps = (0..timeline.world().steps().0).rev().map(StepId);
+    let own = steps.filter(|step| timeline.record(*step).is_some_and(|record| record.actor == id));
+    own.flat_map(|step| feed::of_step(timeline, step).into_iter().rev()).take(CAUSES_MAX).collect()
 }
 
 fn inspect_message(timeline: &Recording, id: MessageId) -> Option<Inspection> {
@@ -337,8 +323,8 @@ fn inspect_message(timeline: &Recording, id: MessageId) -> Option<Inspection> {
         Body::Peer { message, .. } => inspector.message_fields(message),
         Body::Request { serial, op } => {
             vec![
-                Field { name: Text::key("inspect.operation"), value: timeline.spec.label(op) },
-                Field { name: Text::key("inspect.serial"), value: Text::plain(serial.to_string()) },
+                field("inspect.operation", timeline.spec.label(op)),
+                field("inspect.serial", Text::plain(serial.to_string())),
             ]
         }
         Body::Response { serial, answer } => response_fields(inspector, *serial, answer),
@@ -346,7 +332,7 @@ fn inspect_message(timeline: &Recording, id: MessageId) -> Option<Inspection> {
     fields.push(time_field("inspect.sent", flight.sent_at));
     fields.push(time_field("inspect.arrives", flight.arrives_at));
     if let Some(original) = flight.copy_of {
-        fields.push(Field { name: Text::key("inspect.copy_of"), value: Text::plain(original.to_string()) });
+        fields.push(field("inspect.copy_of", Text::plain(original.to_string())));
     }
     Some(Inspection { title: message_title(timeline.spec, flight), fields, causes: chain(timeline, flight.cause) })
 }
@@ -376,8 +362,7 @@ pub(crate) fn message_title(spec: &'static AnySpec, flight: &Flight) -> Text {
         Body::Request { .. } => Arg::Word("message.request"),
         Body::Response { .. } => Arg::Word("message.response"),
     };
-    let title = text!("inspect.message", message = name, id = flight.id.to_string());
-    title.with("from", Arg::Process(flight.from)).with("to", Arg::Process(flight.to))
+    text!("inspect.message", message = name, id = flight.id.to_string(), from = flight.from, to = flight.to)
 }
 
 fn response_fields(inspector: &AnyInspector, serial: u32, answer: &consistory_kernel::Response<Opaque>) -> Vec<Field> {
@@ -389,27 +374,24 @@ fn response_fields(inspector: &AnyInspector, serial: u32, answer: &consistory_ke
         Response::Redirect(None) => Text::key("inspect.redirect.nowhere"),
         Response::Failed => Text::key("inspect.failed"),
     };
-    vec![
-        Field { name: Text::key("inspect.answer"), value },
-        Field { name: Text::key("inspect.serial"), value: Text::plain(serial.to_string()) },
-    ]
+    vec![field("inspect.answer", value), field("inspect.serial", Text::plain(serial.to_string()))]
+}
+
+fn field(name: &'static str, value: Text) -> Field {
+    Field { name: Text::key(name), value }
 }
 
 fn time_field(name: &'static str, time: u64) -> Field {
-    Field { name: Text::key(name), value: Text { key: "plain", args: vec![("text", Arg::Time(time))] } }
+    field(name, text!("plain", text = Arg::Time(time)))
 }
 
 fn inspect_step(timeline: &Recording, step: StepId) -> Option<Inspection> {
     let record = timeline.record(step)?;
     let lines = feed::of_step(timeline, step);
     let title = lines.first().map_or_else(|| process_label(record.actor), |line| line.text.clone());
-    let mut fields = vec![
-        time_field("inspect.time", record.time),
-        Field { name: Text::key("inspect.process"), value: process_label(record.actor) },
-    ];
-    for line in lines.iter().skip(1) {
-        fields.push(Field { name: Text::key("inspect.fact"), value: line.text.clone() });
-    }
+    let mut fields =
+        vec![time_field("inspect.time", record.time), field("inspect.process", process_label(record.actor))];
+    fields.extend(lines.into_iter().skip(1).map(|line| field("inspect.fact", line.text)));
     Some(Inspection { title, fields, causes: chain(timeline, step) })
 }
 

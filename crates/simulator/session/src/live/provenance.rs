@@ -35,12 +35,8 @@ impl LiveRun {
         let Baseline { edits, end, .. } = &self.baseline;
         let is_scripted = self.origin.item.is_some() && self.origin.link_edits.is_none();
         let script = is_scripted.then(|| ScriptRun { edits: edits.clone(), end: *end });
-        Provenance {
-            item: self.origin.item,
-            script,
-            encoded_narration: self.custom_narration(),
-            captioning: self.captioning(),
-        }
+        let encoded_narration = self.custom_narration();
+        Provenance { item: self.origin.item, script, encoded_narration, captioning: self.captioning() }
     }
 
     /// Iterates over the times of the walkthrough's steps. The iteration stops where the current branch departs from

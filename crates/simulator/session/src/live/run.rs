@@ -9,6 +9,7 @@ use super::sandbox::Plan;
 use crate::SessionError;
 use crate::api::EditCommand;
 use crate::gallery::GalleryItem;
+use crate::links::{arrangement, attachment};
 use crate::registry;
 use crate::scenario::{ClampedTimes, CustomText, Expectations, Narration, TIME_MAX};
 use consistory_kernel::{BranchId, Edit, Map, Moment, StepId, Time};
@@ -62,6 +63,19 @@ pub(super) struct Origin {
     pub(super) attachment: String,
 }
 
+impl Origin {
+    /// Reads the fields that a link stores as comments around its narration.
+    pub(super) fn of_comments(words: &str) -> Self {
+        let attachment = attachment::split(words).0.to_owned();
+        Self {
+            arrangement: arrangement::decode(words),
+            captioning: Captioning::decode(words),
+            attachment,
+            ..Self::default()
+        }
+    }
+}
+
 impl LiveRun {
     /// Assembles a run, leaving the timeline's cursor in place.
     pub(super) fn new(
@@ -71,19 +85,18 @@ impl LiveRun {
         captions: Narration,
         baseline: Baseline,
     ) -> Self {
-        let (expectations, scene_cache, diagram_cache, panel_cache) = Default::default();
         let mut run = Self {
             setup,
             timeline,
             origin,
             captions,
             baseline,
-            expectations,
+            expectations: Expectations::default(),
             departure: None,
             plans: Map::new(),
-            scene_cache,
-            diagram_cache,
-            panel_cache,
+            scene_cache: Cached::default(),
+            diagram_cache: RefCell::default(),
+            panel_cache: PanelCache::default(),
         };
         run.update_departure();
         run

@@ -94,13 +94,9 @@ impl LiveRun {
             title,
             item: gallery::find(&run.scenario).filter(|item| item.id == run.scenario),
             overrides: overrides.clone(),
-            link_edits: None,
             cursor: *cursor,
             end: end.map(|(time, ties)| payload::moment(time, ties)),
-            arrangement: arrangement::decode(&saved.words),
-            captioning: Captioning::decode(&saved.words),
-            attachment: attachment::split(&saved.words).0.to_owned(),
-            ..Origin::default()
+            ..Origin::of_comments(&saved.words)
         };
         let (captions, baseline) = if let Some(count) = edits {
             let edits = baseline::original_edits(&timeline, *count as usize);
@@ -116,8 +112,7 @@ impl LiveRun {
         };
         let session = Self { plans, ..Self::new(setup, timeline, origin, captions, baseline) };
         let (panel, speed) = run.view;
-        let view = ViewState { panel, speed };
-        Ok(Opened { session, view, notice: None, unmet: Vec::new() })
+        Ok(Opened { view: ViewState { panel, speed }, ..Opened::new(session) })
     }
 }
 

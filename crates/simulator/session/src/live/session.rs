@@ -14,8 +14,8 @@ use crate::views::spacetime::{EventPoints, Selection};
 use crate::views::{diff, feed, spacetime};
 use consistory_checks::Object;
 use consistory_kernel::{BranchId, Counters, MS, MessageId, Moment, ProcessId, StepId, Time};
-use consistory_protocol_api::Names;
 use consistory_protocol_api::scene_builder;
+use consistory_protocol_api::{AnySetup, Names};
 use consistory_scene::diagram::Diagram;
 use consistory_scene::{Card, Check, ColourScheme, FeedLine, Message, Metric, Scene, Text, TimelineView};
 use std::rc::Rc;
@@ -59,9 +59,8 @@ impl LiveRun {
     /// Edits the run at the cursor. A branch that this creates continues with the scenario's remaining edits.
     fn edit(&mut self, command: EditCommand) -> Result<(), SessionError> {
         for edit in self.edits_of(command)? {
-            let limits = edits::limits(&edit);
             let remaining = (self.step() < self.timeline.tip().steps()).then(|| self.remaining_edits());
-            self.timeline.edit(edit).map_err(|error| edits::edit_error(error, limits))?;
+            edits::apply(&mut self.timeline, edit)?;
             if let Some(remaining) = remaining {
                 let branch = self.timeline.current();
                 self.timeline.schedule(branch, remaining);
@@ -169,10 +168,7 @@ impl Session for LiveRun {
         let room = Message::DESCRIBED_MAX.checked_sub(scene.flights.len()).filter(|_| scene.crowd.is_none());
         let Some(room) = room else { return Vec::new() };
         let mut all = messages::in_flight(&self.timeline);
-        if self.timeline.world().is_by_hand() {
-            return all;
-        }
-        if with_ended {
+        if with_ended && !self.timeline.world().is_by_hand() {
             all.extend(messages::just_ended(&self.timeline, room));
             self.add_trails(&mut all);
         }
@@ -282,7 +278,7 @@ impl Session for LiveRun {
     }
 
     fn findings(&self) -> Vec<crate::api::Violation> {
-        panels::findings(&self.timeline)
+        self.timeline.world().violations().iter().filter_map(|found| panels::finding(&self.timeline, found)).collect()
     }
 
     fn main_finding(&self) -> Option<crate::api::Violation> {
@@ -350,7 +346,22 @@ impl Session for LiveRun {
     }
 
     fn setting_notices(&self) -> Vec<SettingNotice> {
-        self.notices_at_cursor()
+        let world = self.timeline.world();
+        let setup = AnySetup { config: world.any_config(), ..self.setup.clone() };
+        let past_edit_count = world.edits() as usize;
+        let past_edits = self.timeline.edits().map(|(.., edit)| edit).take(past_edit_count);
+        let mut notices = scenario::run_notices(&setup, past_edits, Some(world));
+        // An unchanged gallery scenario has its settings on purpose, so they need no warning.
+        let is_unchanged_scenario =
+            self.is_unedited() && self.origin.item.is_some() && self.origin.overrides.is_empty();
+        if is_unchanged_scenario {
+            for notice in &mut notices {
+                notice.is_warning = false;
+            }
+        }
+        // Also report any times in the scenario or the URL that were clamped to the maximum length of a run.
+        notices.extend(self.origin.clamped.notices());
+        notices
     }
 
     fn rules(&self) -> Vec<Rule> {

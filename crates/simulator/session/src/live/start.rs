@@ -1,7 +1,6 @@
 //! Creates a [`LiveRun`] from a script, a link or an existing timeline.
 
 use super::baseline::{self, Baseline};
-use super::captioning::Captioning;
 use super::replay::{self, Replay};
 use super::run::{LiveRun, Origin};
 use super::{stops, walkthrough};
@@ -9,8 +8,8 @@ use crate::api::Opened;
 use crate::gallery;
 use crate::gallery::GalleryItem;
 use crate::links::codec::codec;
+use crate::links::payload;
 use crate::links::payload::{RunV2, ViewState};
-use crate::links::{arrangement, attachment, payload};
 use crate::scenario;
 use crate::scenario::parameters::Overrides;
 use crate::scenario::{Caption, ClampedTimes, Expectations, Narration, Script, edits, parameters, slices};
@@ -35,17 +34,13 @@ impl LiveRun {
         let mut clamped = ClampedTimes::default();
         let is_varied = item.is_some() && !overrides.is_empty();
         let invalid_claim = if is_varied { scenario::InvalidClaim::Unmet } else { scenario::InvalidClaim::Error };
-        let (mut execution, edit_counts, executed) = scenario::execute_checked(
-            &setup,
-            &script.lines[used..],
-            overrides.until,
-            &mut timeline,
-            &mut clamped,
-            invalid_claim,
-        )
-        .await?;
+        let lines = &script.lines[used..];
+        let mut execution =
+            scenario::execute_checked(&setup, lines, overrides.until, &mut timeline, &mut clamped, invalid_claim)
+                .await?;
         // The narration of custom scenarios is often written before the action that it announces.
-        let stops = item.map_or_else(Vec::new, |_| stops::place(&mut execution.said, &edit_counts, &timeline));
+        let stops =
+            item.map_or_else(Vec::new, |_| stops::place(&mut execution.said, &execution.edit_counts, &timeline));
         // A gallery scenario's narration describes its expected outcome, which other parameters may not produce.
         if let Some(astray) = item.and(execution.astray) {
             execution.said.retain(|(time, _)| *time < astray);
@@ -69,28 +64,24 @@ impl LiveRun {
             is_variant: walkthrough::overrides_variant(&origin, &setup),
         };
         let mut run = Self::new(setup, timeline, origin, execution.said, baseline);
-        run.expectations =
-            Expectations::new(&script.lines[used..], executed, execution.unmet.clone(), !overrides.is_empty());
+        run.expectations = Expectations::new(lines, execution.executed, execution.unmet.clone(), !overrides.is_empty());
         Ok((run, execution.unmet))
     }
 
-    /// Replays a link's payload. Returns the run, and a warning if the replay differs from the original.
-    pub(crate) fn from_payload(
+    /// Replays a link's payload and restores its view settings. There is a warning if the replay differs from the original.
+    pub(crate) fn from_link(
         spec: &'static AnySpec,
         link: &RunV2,
         overrides: &Overrides,
         events_max: u32,
-    ) -> Result<(Self, Option<SessionError>), SessionError> {
+    ) -> Result<Opened<Self>, SessionError> {
         let mut setup = payload::decode_setup(spec, &link.run)?;
         setup.limits.steps = setup.limits.steps.min(events_max);
-        Self::replay_on(setup, link, overrides)
+        let (panel, speed) = link.run.view;
+        Ok(Opened { view: ViewState { panel, speed }, ..Self::replay_on(setup, link, overrides)? })
     }
 
-    fn replay_on(
-        mut setup: AnySetup,
-        link: &RunV2,
-        overrides: &Overrides,
-    ) -> Result<(Self, Option<SessionError>), SessionError> {
+    fn replay_on(mut setup: AnySetup, link: &RunV2, overrides: &Overrides) -> Result<Opened<Self>, SessionError> {
         let original = &setup.clone();
         parameters::replace(&mut setup, overrides)?;
         let RunV2 { run, words } = link;
@@ -131,35 +122,14 @@ impl LiveRun {
         } else {
             Some(ErrorMessage::ReplayDiffers.text())
         };
-        let origin = Origin {
-            item,
-            title,
-            link_edits: Some(link_edits),
-            end,
-            arrangement: arrangement::decode(words),
-            captioning: Captioning::decode(words),
-            attachment: attachment::split(words).0.to_owned(),
-            ..Origin::default()
-        };
-        Ok((Self::new(setup, timeline, origin, captions, baseline), notice.map(SessionError::new)))
-    }
-
-    /// Replays a link's payload and restores its view settings.
-    pub(crate) fn from_link(
-        spec: &'static AnySpec,
-        link: &RunV2,
-        overrides: &Overrides,
-        events_max: u32,
-    ) -> Result<Opened<Self>, SessionError> {
-        let (session, notice) = Self::from_payload(spec, link, overrides, events_max)?;
-        let (panel, speed) = link.run.view;
-        Ok(Opened { session, view: ViewState { panel, speed }, notice, unmet: Vec::new() })
+        let origin = Origin { item, title, link_edits: Some(link_edits), end, ..Origin::of_comments(words) };
+        let session = Self::new(setup, timeline, origin, captions, baseline);
+        Ok(Opened { notice: notice.map(SessionError::new), ..Opened::new(session) })
     }
 
     /// Replays the edits and the cursor of a link's payload on a setup that a link cannot describe.
     pub fn from_setup_and_link(setup: AnySetup, payload: &str) -> Result<Opened<Self>, SessionError> {
-        let (session, notice) = Self::replay_on(setup, &codec().decode(payload)?, &Overrides::default())?;
-        Ok(Opened { session, view: ViewState::default(), notice, unmet: Vec::new() })
+        Self::replay_on(setup, &codec().decode(payload)?, &Overrides::default())
     }
 
     /// Starts a run whose edits are applied when they are due, on every branch. Nothing is simulated yet.
@@ -168,8 +138,7 @@ impl LiveRun {
         let branch = timeline.current();
         timeline.schedule(branch, edits.clone());
         let baseline = Baseline { edits, ..Baseline::default() };
-        let session = Self::new(setup, timeline, Origin::default(), Narration::new(), baseline);
-        Ok(Opened { session, view: ViewState::default(), notice: None, unmet: Vec::new() })
+        Ok(Opened::new(Self::new(setup, timeline, Origin::default(), Narration::new(), baseline)))
     }
 
     /// Wraps an existing timeline, leaving its cursor in place.

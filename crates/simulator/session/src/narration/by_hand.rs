@@ -14,8 +14,7 @@ pub(super) fn add_event(past: &Past, event: StepId, advance: &Advance, pending: 
     }
     let Some(step) = pending.last_mut() else { return };
     step.time = record.time;
-    let ended = past.requests.iter().find(|request| request.end.as_ref().is_some_and(|end| end.event == event));
-    let (cause, causes) = if let Some(request) = ended {
+    let (cause, causes) = if let Some(request) = past.ended_in(event).next() {
         let kind = CauseKind::Reaction(past.request_text(request));
         step.is_notable = true;
         (Cause { event, time: record.time, process: record.actor, kind }, past.causes_of_request(request))

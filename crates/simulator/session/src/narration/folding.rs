@@ -48,6 +48,7 @@ pub(super) struct Attempts {
 }
 
 /// What has been told since an action.
+#[derive(Default)]
 pub(super) struct Folding {
     /// The event of the last fault or repair.
     pub(super) since: StepId,
@@ -62,14 +63,7 @@ pub(super) struct Folding {
 
 impl Folding {
     pub(super) fn new(since: StepId) -> Self {
-        Self {
-            since,
-            counts: Map::new(),
-            attempts: Map::new(),
-            decisions: Vec::new(),
-            goal_checks: 0,
-            has_omitted: false,
-        }
+        Self { since, ..Self::default() }
     }
 
     /// Resets the counts when a command is given. It does not change the faults, so a node's attempts are not worth

@@ -34,11 +34,7 @@ const REQUESTS_MAX: usize = 40;
 /// Returns the steps of the current branch from its start up to a time.
 pub fn steps_until(run: &LiveRun, time: Time) -> Vec<Step> {
     let Some(mut narrator) = Narrator::after(run, None) else { return Vec::new() };
-    while narrator.past.player.next_time().is_some_and(|next| next <= time) {
-        if !narrator.play() {
-            break;
-        }
-    }
+    while narrator.past.player.next_time().is_some_and(|next| next <= time) && narrator.play() {}
     narrator.steps.extend(std::iter::from_fn(|| narrator.captions.take_due(&narrator.past.player, time)));
     narrator.steps
 }
@@ -90,16 +86,11 @@ impl Narrator {
         let past = Past::after(run, event)?;
         let is_scripted = run.action_list().own.is_empty();
         let requests = run.all_edits().into_iter().filter(|(_, edit)| matches!(edit, Edit::Invoke { .. }));
-        let mut telling = Telling::new(past.world().steps(), is_scripted && requests.count() > REQUESTS_MAX);
-        telling.follows_workload = run.play_mode().is_some();
-        Some(Self {
-            captions: Captions::new(run, past.world().time()),
-            focuses_on_violation: is_scripted && !telling.follows_workload,
-            telling,
-            is_concluded: false,
-            steps: Vec::new(),
-            past,
-        })
+        let has_many_requests = is_scripted && requests.count() > REQUESTS_MAX;
+        let telling = Telling::new(past.world().steps(), has_many_requests, run.play_mode().is_some());
+        let focuses_on_violation = is_scripted && !telling.follows_workload;
+        let captions = Captions::new(run, past.world().time());
+        Some(Self { past, telling, focuses_on_violation, is_concluded: false, captions, steps: Vec::new() })
     }
 
     /// Returns whether the run's cursor is after this narrator's start, and at most one window ahead of what it has
@@ -162,11 +153,11 @@ impl Narrator {
         // The time of the last step or of the cursor, whichever is later.
         let latest = self.steps.last().map_or(0, |step| step.time).max(run.timeline().world().time());
         let next = self.past.player.next_time().filter(|next| *next <= TIME_MAX);
-        let is_worth_awaiting = |next: Time| next <= latest + QUIET || self.is_recorded() || self.will_give_up();
+        let is_worth_awaiting = |next: Time| next <= latest + QUIET || self.past.is_recorded() || self.will_give_up();
         if self.past.player.has_edits() || self.captions.has_more() || next.is_some_and(is_worth_awaiting) {
             return None;
         }
-        Some(if self.is_recorded() {
+        Some(if self.past.is_recorded() {
             Ending::LastRecord
         } else if self.is_concluded {
             Ending::Violation
@@ -180,10 +171,6 @@ impl Narrator {
         } else {
             Ending::Routine
         })
-    }
-
-    fn is_recorded(&self) -> bool {
-        self.past.inspector.is_some_and(|inspector| inspector.is_recorded())
     }
 
     /// Returns whether any client without a workload is waiting for a response, and will eventually give up on it.
@@ -245,7 +232,7 @@ impl Narrator {
         // The analysis replays the run from the narrator's start, so that stretch must be short.
         let is_near_start = || violation.step.0 - past.start.world.steps().0 <= 2 * WINDOW;
         let mut skipped = None;
-        if new_main.is_some() && !self.is_recorded() && is_near_start() {
+        if new_main.is_some() && !self.past.is_recorded() && is_near_start() {
             skipped = skipped_rule(past, violation);
             if let Some(cause) = &skipped {
                 focus::insert_skipped_rule(past, cause, &mut self.steps);

@@ -15,6 +15,7 @@ use std::collections::VecDeque;
 const REMEMBERED_MAX: usize = 24;
 
 /// The steps of the present instant, and what has been told before them.
+#[derive(Default)]
 pub(super) struct Telling {
     /// The steps of the events with the latest time. They describe the state after the last of these events.
     pending: Vec<Step>,
@@ -41,21 +42,8 @@ pub(super) struct Telling {
 }
 
 impl Telling {
-    pub(super) fn new(since: StepId, has_many_requests: bool) -> Self {
-        Self {
-            pending: Vec::new(),
-            folding: Folding::new(since),
-            has_many_requests,
-            follows_workload: false,
-            told: VecDeque::new(),
-            known_rules: Set::new(),
-            recovery: Recovery::default(),
-            acted_at: 0,
-            periodic: Map::new(),
-            consequence: None,
-            situation: None,
-            is_goal_pending: false,
-        }
+    pub(super) fn new(since: StepId, has_many_requests: bool, follows_workload: bool) -> Self {
+        Self { folding: Folding::new(since), has_many_requests, follows_workload, ..Self::default() }
     }
 
     /// Adds the steps of the latest event. Returns whether it is an action that starts a new period, within which
@@ -73,8 +61,7 @@ impl Telling {
             self.add_decision(past, decided);
         }
         if past.event(event).is_some_and(|record| past.is_client(record.actor)) {
-            let has_ended = |request: &&Request| request.end.as_ref().is_some_and(|end| end.event == event);
-            past.requests.iter().filter(has_ended).for_each(|request| self.add_outcome(past, event, request));
+            past.ended_in(event).for_each(|request| self.add_outcome(past, event, request));
         }
         is_new_period
     }
@@ -164,8 +151,7 @@ impl Telling {
             }
             Weight::Step | Weight::Unacknowledged | Weight::Cause => {
                 // In an imported log, it matters which nodes have reported something.
-                let is_per_node = past.inspector.is_some_and(|inspector| inspector.is_recorded());
-                let told = if is_per_node { decision.text.clone() } else { without_node(&decision.text) };
+                let told = if past.is_recorded() { decision.text.clone() } else { without_node(&decision.text) };
                 if !self.folding.admits_decision(told) {
                     return;
                 }

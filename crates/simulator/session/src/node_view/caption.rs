@@ -7,7 +7,7 @@ use crate::causes::decisions_in;
 use crate::node_view::event::{Event, Input, is_routine};
 use crate::node_view::history::History;
 use crate::views::feed::note_text;
-use crate::words::args::{list, nested};
+use crate::words::args::list;
 use crate::{LiveRun, Session, message_label};
 use consistory_kernel::{Flight, Journal, ProcessStatus, StepId, notes};
 use consistory_scene::{Arg, Text, text};
@@ -102,7 +102,6 @@ impl History {
         receivers.sort_unstable();
         receivers.dedup();
         let receivers = list(receivers.into_iter().map(|id| Text::plain(run.names().name(id))))?;
-        let text = text!("node-view.sends", node = self.node);
-        Some(text.with("message", nested(label)).with("to", nested(receivers)))
+        Some(text!("node-view.sends", node = self.node, message = label, to = receivers))
     }
 }

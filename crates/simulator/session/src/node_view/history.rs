@@ -121,18 +121,9 @@ impl History {
             return None;
         }
         let (observer, boot) = Observer::start(&initial, node);
+        let (events, earlier) = (vec![boot], Contacts::default());
         let prefix = Prefix::of(&initial);
-        let events = vec![boot];
-        Some(Self {
-            node,
-            initial,
-            observer,
-            events,
-            dropped: 0,
-            earlier: Contacts::default(),
-            observed: prefix,
-            last_tip: None,
-        })
+        Some(Self { node, initial, observer, events, dropped: 0, earlier, observed: prefix, last_tip: None })
     }
 
     /// Follows the run to its current branch and cursor. It executes only the steps that it has not seen.
@@ -274,10 +265,7 @@ impl History {
             // No other marks are merged into this mark.
             more: 0,
         };
-        TimelineView {
-            until: run.timeline().tip().time(),
-            marks: faults.map(mark).collect(),
-            ..TimelineView::default()
-        }
+        let marks = faults.map(mark).collect();
+        TimelineView { until: run.timeline().tip().time(), marks, ..TimelineView::default() }
     }
 }

@@ -63,9 +63,7 @@ impl NodeState {
         let row = |name, value| Field { name: Text::key(name), value };
         let mut rows = vec![row("node-view.row.role", self.card.shown_role())];
         rows.extend(self.fields.iter().cloned());
-        if let Some(quorum) = quorum_text(&self.card) {
-            rows.push(row("node-view.row.quorum", quorum));
-        }
+        rows.extend(quorum_text(&self.card).map(|quorum| row("node-view.row.quorum", quorum)));
         if self.entries.is_empty()
             && let Some(strip) = &self.card.strip
             && let Some(items) = list(strip.cells.iter().map(|cell| cell.title.clone()))
@@ -89,9 +87,7 @@ impl NodeState {
         if let Some(role) = list(parts.into_iter().filter(|part| *part != Text::plain(""))) {
             rows[0].value = role;
         }
-        if let Some(value) = log {
-            rows.push(Field { name: Text::key("node-view.row.log"), value });
-        }
+        rows.extend(log.map(|value| Field { name: Text::key("node-view.row.log"), value }));
         rows
     }
 }
@@ -111,19 +107,14 @@ impl StateEntry {
     fn of(spec: &AnySpec, cell: &Cell) -> Self {
         // In a protocol that has terms, a cell's label is the number of its term.
         // `spec.epoch` is the protocol's word for a term.
-        let epoch = match (spec.epoch, cell.label.parse()) {
-            (Some(epoch_name), Ok(number)) => Some(epoch_name.of(number)),
-            _ => None,
-        };
+        let epoch = spec.epoch.zip(cell.label.parse().ok()).map(|(name, number)| name.of(number));
         Self { index: cell.index, title: cell.title.clone(), epoch }
     }
 
     /// Returns the entry's position in the log, as in "3, term 2".
     pub(crate) fn place(&self) -> Text {
         match &self.epoch {
-            Some(epoch) => {
-                text!("node-view.place", index = plain(self.index), epoch = epoch.clone())
-            }
+            Some(epoch) => text!("node-view.place", index = plain(self.index), epoch),
             None => Text::plain(self.index.to_string()),
         }
     }

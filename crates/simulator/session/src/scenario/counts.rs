@@ -95,7 +95,7 @@ pub(crate) fn evaluate(
     let is_event = keyword.text == EVENT;
     let malformed = |token: Token<'_>| {
         let form = if is_event { EVENT_FORM } else { MESSAGE_FORM };
-        token.error(ErrorMessage::InvalidCount.text().with("form", Arg::Plain(form.to_owned())))
+        token.error(ErrorMessage::InvalidCount.with("form", form))
     };
     let (subject, rest) = arguments.split_first().ok_or_else(|| malformed(keyword))?;
     let (stage, mut rest) = match rest {

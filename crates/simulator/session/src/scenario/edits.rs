@@ -3,7 +3,7 @@
 use super::any_case;
 use crate::{ErrorMessage, SessionError};
 use consistory_kernel::{AnyWorld, Edit, EditError, MS, OpKind, Opaque, ProcessId, ProcessStatus, SetupError};
-use consistory_protocol_api::AnySpec;
+use consistory_protocol_api::{AnySpec, Recording};
 use consistory_scene::{Arg, Text, sort};
 
 /// The gap between timers after `spread`, in microseconds: longer than a round trip at the default latency.
@@ -13,7 +13,7 @@ const SPREAD: u64 = 80 * MS;
 pub(crate) fn parse_operation(spec: &'static AnySpec, text: &str) -> Result<Opaque, SessionError> {
     let words: Vec<&str> = text.split(' ').collect();
     any_case::read(&words, |words| spec.parse_op(&words.join(" "))).ok_or_else(|| {
-        let text = ErrorMessage::InvalidOperation.text().with("operation", Arg::Plain(text.trim().to_owned()));
+        let text = ErrorMessage::InvalidOperation.with("operation", text.trim());
         SessionError::new(text.with("forms", Arg::Plain(spec.forms.join(", "))))
     })
 }
@@ -57,7 +57,7 @@ pub(crate) fn setup_error(error: SetupError) -> SessionError {
 const NOT_ALTERABLE: &str = ErrorMessage::NotAlterable.key();
 
 /// Returns the translation key that describes the valid range of an edit's values.
-pub fn limits(edit: &Edit) -> &'static str {
+fn limits(edit: &Edit) -> &'static str {
     match edit {
         _ if edit.byzantine_fault().is_some() => NOT_ALTERABLE,
         Edit::Storm(_) => "range.storm",
@@ -73,8 +73,19 @@ pub fn limits(edit: &Edit) -> &'static str {
     }
 }
 
+/// Applies an edit at the cursor.
+pub(crate) fn apply(timeline: &mut Recording, edit: Edit) -> Result<(), SessionError> {
+    let limits = limits(&edit);
+    timeline.edit(edit).map_err(|error| edit_error(error, limits))
+}
+
+/// Returns why a world rejects an edit, if it does.
+pub(crate) fn check(world: &AnyWorld, edit: &Edit) -> Result<(), SessionError> {
+    world.check(edit).map_err(|error| edit_error(error, limits(edit)))
+}
+
 /// Converts the error of a rejected edit. `limits` is the translation key of the edit's valid range.
-pub(crate) fn edit_error(error: EditError, limits: &'static str) -> SessionError {
+fn edit_error(error: EditError, limits: &'static str) -> SessionError {
     let about = |message: ErrorMessage, id: ProcessId| message.text().with("node", Arg::Process(id));
     let text = match error {
         EditError::NoSuchProcess(id) => about(ErrorMessage::NoSuchProcess, id),
@@ -101,7 +112,7 @@ pub(crate) fn edit_error(error: EditError, limits: &'static str) -> SessionError
                 OpKind::CompareAndSet => "cas",
                 OpKind::Append => "append",
             };
-            ErrorMessage::NoSuchOperation.text().with("operation", Arg::Plain(kind.to_owned()))
+            ErrorMessage::NoSuchOperation.with("operation", kind)
         }
         EditError::Halted => ErrorMessage::Halted.text(),
     };

@@ -3,15 +3,14 @@
 use super::custom_text::{Caption, Narration};
 use super::keyword::{IDLE, OPERATIONS, REQUEST, RESPONSE};
 use super::parse::{Action, Condition, Line, Script, Setting, Statement, Token, Tokens, line};
+use super::script::Link;
 use crate::scenario::counts::WalkthroughSteps;
 use crate::scenario::expect::unmet;
 use crate::scenario::parameters::Overrides;
 use crate::scenario::run_values::RunValues;
 use crate::scenario::{ClampedTimes, Keyword, any_case, edits, expected, notation, parameters, rules, slices};
 use crate::{ErrorMessage, SessionError};
-use consistory_kernel::{
-    AnyWorld, Body, Edit, MessageAction, MessageId, Moment, NodeCommand, ProcessId, RuleState, Time, Workload,
-};
+use consistory_kernel::{AnyWorld, Body, Edit, Moment, NodeCommand, ProcessId, RuleState, Time, Workload};
 use consistory_protocol_api::notation::parse_latency;
 use consistory_protocol_api::{AnySetup, AnySpec, Recording};
 use consistory_scene::Arg;
@@ -35,6 +34,10 @@ pub struct Execution {
     pub cursor: Option<Moment>,
     /// Whether the time limit stopped the run before the end of the script.
     pub stopped: bool,
+    /// The number of edits before each line of the narration.
+    pub(crate) edit_counts: Vec<u32>,
+    /// The number of lines that were executed.
+    pub(crate) executed: usize,
 }
 
 /// Builds the setup from a script's leading lines and the overrides. Returns it with the number of lines consumed.
@@ -70,10 +73,8 @@ pub fn start(
         let id = process(&setup, *node)?;
         let words: Vec<&str> = rest.iter().map(|token| token.text).collect();
         let directive = any_case::read(&words, |words| spec.parse_directive(keyword.text, words, setup.names()));
-        let directive = directive.ok_or_else(|| {
-            let text = ErrorMessage::InvalidDirective.text().with("keyword", Arg::Plain(keyword.text.to_owned()));
-            keyword.error(text)
-        })?;
+        let invalid = || keyword.error(ErrorMessage::InvalidDirective.with("keyword", keyword.text));
+        let directive = directive.ok_or_else(invalid)?;
         if id.0 >= setup.nodes {
             return Err(node.unexpected("expected.node"));
         }
@@ -90,19 +91,7 @@ pub fn execute(
     until: Option<Time>,
     timeline: &mut Recording,
 ) -> Result<Execution, SessionError> {
-    execute_counting(setup, lines, until, timeline, &mut ClampedTimes::default()).map(|(execution, ..)| execution)
-}
-
-/// Does the same as [`execute`], and also returns the number of edits before each line of the narration, and the number
-/// of lines that were executed. Adds the statements that [`TIME_MAX`] cut short to `clamped`.
-pub(crate) fn execute_counting(
-    setup: &AnySetup,
-    lines: &[Line<'_>],
-    until: Option<Time>,
-    timeline: &mut Recording,
-    clamped: &mut ClampedTimes,
-) -> Result<(Execution, Vec<u32>, usize), SessionError> {
-    slices::complete(execute_checked(setup, lines, until, timeline, clamped, InvalidClaim::Error))
+    slices::complete(execute_checked(setup, lines, until, timeline, &mut ClampedTimes::default(), InvalidClaim::Error))
 }
 
 /// What becomes of an `expect` or a `say` that cannot be evaluated, for example because its node does not exist.
@@ -114,7 +103,8 @@ pub(crate) enum InvalidClaim {
     Unmet,
 }
 
-/// Like [`execute_counting`], but runs in [`slices`], and lets the caller choose what an invalid claim does.
+/// Like [`execute`], but runs in [`slices`], and lets the caller choose what an invalid claim does. Adds the statements
+/// that [`TIME_MAX`] cut short to `clamped`.
 pub(crate) async fn execute_checked(
     setup: &AnySetup,
     lines: &[Line<'_>],
@@ -122,11 +112,9 @@ pub(crate) async fn execute_checked(
     timeline: &mut Recording,
     clamped: &mut ClampedTimes,
     invalid_claim: InvalidClaim,
-) -> Result<(Execution, Vec<u32>, usize), SessionError> {
+) -> Result<Execution, SessionError> {
     let mut execution = Execution::default();
-    let mut edit_counts = Vec::new();
     let limit = until.unwrap_or(TIME_MAX).min(TIME_MAX);
-    let mut executed = 0;
     let mut steps = WalkthroughSteps::default();
     for line in lines {
         if let Some(moment) = line.at {
@@ -162,8 +150,8 @@ pub(crate) async fn execute_checked(
                 _ => {}
             }
         }
-        executed += 1;
-        edit_counts.resize(execution.said.len(), timeline.world().edits());
+        execution.executed += 1;
+        execution.edit_counts.resize(execution.said.len(), timeline.world().edits());
         if execution.stopped {
             break;
         }
@@ -177,7 +165,7 @@ pub(crate) async fn execute_checked(
     if until.is_some() {
         slices::advance(timeline, limit).await;
     }
-    Ok((execution, edit_counts, executed))
+    Ok(execution)
 }
 
 async fn statement(
@@ -198,7 +186,7 @@ async fn statement(
             }
         }
         Statement::Act(action) => {
-            for edit in edits_of(setup, action, timeline.world())? {
+            for edit in edits_of(setup, action, Some(timeline.world()))? {
                 apply(timeline, edit, line.token)?;
             }
         }
@@ -228,11 +216,7 @@ async fn statement(
                 Caption::Own(_) => execution.said.push((now, caption.clone())),
                 Caption::Key(key) => match values.caption(key)? {
                     Some(resolved) => execution.said.push((now, Caption::Key(resolved))),
-                    None => execution.unmet.push(unmet(
-                        ErrorMessage::NoCaptionValue,
-                        &[Token { text: key, ..line.token }],
-                        line,
-                    )),
+                    None => execution.unmet.push(line.token.error(ErrorMessage::NoCaptionValue.with("subject", key))),
                 },
             }
         }
@@ -259,8 +243,7 @@ fn apply(timeline: &mut Recording, edit: Edit, token: Token<'_>) -> Result<(), S
     if timeline.world().halted().is_some() {
         return Ok(());
     }
-    let limits = edits::limits(&edit);
-    timeline.edit(edit).map_err(|error| at_token(edits::edit_error(error, limits), token))
+    edits::apply(timeline, edit).map_err(|error| at_token(error, token))
 }
 
 /// Runs until a condition holds. Returns `false` if it does not hold by the deadline.
@@ -306,15 +289,6 @@ pub(crate) fn condition_holds(spec: &'static AnySpec, world: &AnyWorld, words: &
     }
 }
 
-/// Converts an action into edits, given the current world.
-pub(crate) fn edits_of(setup: &AnySetup, action: &Action<'_>, world: &AnyWorld) -> Result<Vec<Edit>, SessionError> {
-    match action {
-        Action::Spread => Ok(edits::spread(world)),
-        Action::Align => Ok(edits::align(world)),
-        other => stateless_edits_of(setup, other),
-    }
-}
-
 /// Parses one statement and converts it into edits.
 pub fn edits_of_statement(setup: &AnySetup, text: &str) -> Result<Vec<Edit>, SessionError> {
     edits_of_statement_in(setup, text, None)
@@ -330,10 +304,7 @@ pub(crate) fn edits_of_statement_in(
     let Line { token, at, statement } = line(&mut tokens)?;
     tokens.finish()?;
     match (at, statement) {
-        (None, Statement::Act(action)) => match world {
-            Some(world) => edits_of(setup, &action, world),
-            None => stateless_edits_of(setup, &action),
-        },
+        (None, Statement::Act(action)) => edits_of(setup, &action, world),
         (None, Statement::Set(settings)) => {
             settings.iter().map(|(name, value)| parameters::live_edit(setup.spec, name.text, value.text)).collect()
         }
@@ -343,7 +314,7 @@ pub(crate) fn edits_of_statement_in(
 }
 
 /// Converts a statement that is no [`Action`] into an edit: `reseed`, or one of the protocol's own.
-pub fn order(setup: &AnySetup, keyword: Token<'_>, arguments: &[Token<'_>]) -> Result<Edit, SessionError> {
+pub(crate) fn order(setup: &AnySetup, keyword: Token<'_>, arguments: &[Token<'_>]) -> Result<Edit, SessionError> {
     if keyword.text == Keyword::Reseed.text() {
         let seed = if let [seed] = arguments { seed.text.parse().ok() } else { None };
         return seed.map(Edit::reseed).ok_or_else(|| keyword.error(ErrorMessage::InvalidReseed.text()));
@@ -366,35 +337,41 @@ pub fn order(setup: &AnySetup, keyword: Token<'_>, arguments: &[Token<'_>]) -> R
     if forms.is_empty() {
         return Err(keyword.unexpected(expected::STATEMENT));
     }
-    Err(keyword.error(ErrorMessage::InvalidCommand.text().with("form", Arg::Plain(forms.join(" | ")))))
+    Err(keyword.error(ErrorMessage::InvalidCommand.with("form", &forms.join(" | "))))
 }
 
-/// Converts an action into edits. Returns none for actions that depend on the current world.
-fn stateless_edits_of(setup: &AnySetup, action: &Action<'_>) -> Result<Vec<Edit>, SessionError> {
+/// Converts an action into edits. `spread` and `align` give edits only with the current world.
+pub(crate) fn edits_of(
+    setup: &AnySetup,
+    action: &Action<'_>,
+    world: Option<&AnyWorld>,
+) -> Result<Vec<Edit>, SessionError> {
     let id = |token: &Token<'_>| process(setup, *token);
+    let directions = |link: &Link<'_>, edit: &dyn Fn(ProcessId, ProcessId) -> Edit| {
+        let (from, to) = (id(&link.from)?, id(&link.to)?);
+        Ok(if link.is_two_way { vec![edit(from, to), edit(to, from)] } else { vec![edit(from, to)] })
+    };
     let edit = match action {
-        Action::Spread | Action::Align => return Ok(Vec::new()),
+        Action::Spread => return Ok(world.map(edits::spread).unwrap_or_default()),
+        Action::Align => return Ok(world.map(edits::align).unwrap_or_default()),
+        Action::Plain(edit) => edit.clone(),
+        Action::Process(edit, process) => edit(id(process)?),
+        Action::Timed(edit, node, time) => edit(id(node)?, *time),
+        Action::Link(edit, link) => return directions(link, edit),
         Action::Crash(node, disk) => Edit::Crash(id(node)?, *disk),
-        Action::Restart(node) => Edit::Restart(id(node)?),
-        Action::Leave(node) => Edit::Leave(id(node)?),
-        Action::Join(node) => Edit::Join(id(node)?),
-        Action::Pause(node) => Edit::Pause(id(node)?),
-        Action::Resume(node) => Edit::Resume(id(node)?),
-        Action::Rearm(node, after) => Edit::Rearm(id(node)?, *after),
         Action::Skew(node, ppm) => Edit::Skew(id(node)?, *ppm),
-        Action::Cut(from, to, both) => return Ok(directions(id(from)?, id(to)?, *both, Edit::Cut)),
-        Action::Mend(from, to, both) => return Ok(directions(id(from)?, id(to)?, *both, Edit::Mend)),
         Action::Partition(groups) => {
             let group = |group: &Vec<Token<'_>>| group.iter().map(id).collect::<Result<Vec<_>, _>>();
             Edit::Partition(groups.iter().map(group).collect::<Result<_, _>>()?)
         }
-        Action::Heal => Edit::Heal,
         Action::LinkLatency(from, to, latency) => {
             let parsed = parse_latency(latency.text).ok_or_else(|| latency.unexpected("expected.latency"))?;
             Edit::LinkLatency(id(from)?, id(to)?, parsed)
         }
-        Action::Message(message, act) => Edit::Message(message_id(*message)?, *act),
-        Action::Next { from, to, kind, act } => next_message(setup, (from, to), *kind, *act)?,
+        Action::Next { from, to, kind, act } => {
+            let kind = kind.map(|name| message_kind(setup.spec, name)).transpose()?;
+            Edit::NextMessage { from: id(from)?, to: id(to)?, kind, act: *act }
+        }
         Action::Client { client, via, operation } => {
             let words: Vec<&str> = operation.iter().map(|token| token.text).collect();
             let op = edits::parse_operation(setup.spec, &words.join(" "));
@@ -402,18 +379,8 @@ fn stateless_edits_of(setup: &AnySetup, action: &Action<'_>) -> Result<Vec<Edit>
             let op = op.map_err(|error| at_token(error, first))?;
             Edit::Invoke { client: id(client)?, op, target: via.as_ref().map(id).transpose()? }
         }
-        Action::Slow(node, time) => Edit::Slow(id(node)?, *time),
-        Action::SlowDisk(node, time) => Edit::SlowDisk(id(node)?, *time),
         Action::Jump(node, by) => Edit::Jump(id(node)?, *by),
-        Action::Flap { from, to, both, up, down } => {
-            let up = *up;
-            let down = *down;
-            return Ok(directions(id(from)?, id(to)?, *both, |from, to| Edit::Flap { from, to, up, down }));
-        }
-        Action::Calm => Edit::Calm,
-        Action::Storm(options) => Edit::Storm(*options),
-        Action::Adversary(on) => Edit::Adversary(*on),
-        Action::Play(mode) => Edit::Play(*mode),
+        &Action::Flap { ref link, up, down } => return directions(link, &|from, to| Edit::Flap { from, to, up, down }),
         Action::Fire(process, timer) => Edit::Fire(id(process)?, timer.text.to_ascii_lowercase().into()),
         Action::Mutant(token, rule) => Edit::Rule(mutant(setup.spec, *token)?, *rule),
         Action::Workload(client, parts) => Edit::Workload(id(client)?, workload(setup, parts)?),
@@ -439,16 +406,6 @@ fn workload(setup: &AnySetup, parts: &[Setting<'_>]) -> Result<Option<Rc<Workloa
     Ok((!parts.is_empty()).then(|| Rc::new(workload)))
 }
 
-fn next_message(
-    setup: &AnySetup,
-    (from, to): (&Token<'_>, &Token<'_>),
-    kind: Option<Token<'_>>,
-    act: MessageAction,
-) -> Result<Edit, SessionError> {
-    let kind = kind.map(|name| message_kind(setup.spec, name)).transpose()?;
-    Ok(Edit::NextMessage { from: process(setup, *from)?, to: process(setup, *to)?, kind, act })
-}
-
 /// Returns the kind of message with this name, in any letter case unless that is ambiguous.
 pub(crate) fn message_kind(spec: &AnySpec, token: Token<'_>) -> Result<u8, SessionError> {
     let name = token.text;
@@ -466,18 +423,9 @@ pub(crate) fn message_kind(spec: &AnySpec, token: Token<'_>) -> Result<u8, Sessi
     kind.ok_or_else(|| token.unexpected(expected::MESSAGE_KIND))
 }
 
-fn directions(from: ProcessId, to: ProcessId, both: bool, edit: impl Fn(ProcessId, ProcessId) -> Edit) -> Vec<Edit> {
-    if both { vec![edit(from, to), edit(to, from)] } else { vec![edit(from, to)] }
-}
-
 fn process(setup: &AnySetup, token: Token<'_>) -> Result<ProcessId, SessionError> {
     let name = token.text.to_ascii_lowercase();
     setup.names().parse(setup.clients, &name).ok_or_else(|| token.unexpected("expected.process"))
-}
-
-fn message_id(token: Token<'_>) -> Result<MessageId, SessionError> {
-    let number = token.text.strip_prefix('m').and_then(|number| number.parse().ok());
-    number.map(MessageId).ok_or_else(|| token.unexpected("expected.message"))
 }
 
 fn mutant(spec: &'static AnySpec, token: Token<'_>) -> Result<u8, SessionError> {

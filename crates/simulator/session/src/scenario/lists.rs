@@ -1,11 +1,12 @@
 //! Reads and sets the parameters whose value is a list: `ids=1,8,14`, or `steps="book flight,book hotel"`.
 
 use super::parameters;
+use crate::words::args::plain;
 use crate::{ErrorMessage, SessionError};
 use consistory_protocol_api::lists::ListParameter;
 use consistory_protocol_api::notation::quoted;
 use consistory_protocol_api::{AnySetup, AnySpec};
-use consistory_scene::{Arg, Text};
+use consistory_scene::{Arg, text};
 
 /// A list parameter with its value.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,15 +43,10 @@ impl ListInfo {
     }
 
     fn problem(&self, message: ErrorMessage, (name, value): (&str, String)) -> SessionError {
-        let arguments = [
-            ("list", self.parameter.name.to_owned()),
-            ("empty", self.parameter.when_empty.to_owned()),
-            ("count", self.entries.len().to_string()),
-            ("name", name.to_owned()),
-            ("value", value),
-        ];
-        let with = |text: Text, (placeholder, value)| text.with(placeholder, Arg::Plain(value));
-        SessionError::new(arguments.into_iter().fold(message.text(), with))
+        let ListParameter { name: list, when_empty, .. } = self.parameter;
+        let text =
+            text!(message.key(), list = plain(list), empty = plain(when_empty), count = plain(self.entries.len()));
+        SessionError::new(text.with("name", plain(name)).with("value", Arg::Plain(value)))
     }
 }
 

@@ -1,9 +1,11 @@
 //! Parses and formats the `name=value` options of workloads, client timeouts and fault injection.
 
-use consistory_kernel::{ClientPolicy, DiskOutcome, Latency, MS, Pace, RandomFaults, Target, Time, Workload};
+use consistory_kernel::{
+    ClientPolicy, DiskOutcome, Latency, MS, Pace, ProcessId, RandomFaults, Target, Time, Workload,
+};
 use consistory_protocol_api::Names;
 use consistory_protocol_api::notation::{
-    NEVER, duration_text, latency_text, parse_duration, parse_latency, parse_range,
+    NEVER, duration_text, latency_text, parse_duration, parse_latency, parse_range, percent_text,
 };
 
 /// The names of the weights, in the order of [`Workload::weights`].
@@ -134,17 +136,18 @@ pub(crate) fn disk_text(disk: DiskOutcome) -> String {
     }
 }
 
-/// Parses a signed duration, such as `+200ms` or `-1s`, into microseconds.
-pub(crate) fn parse_signed(text: &str) -> Option<i64> {
-    let (sign, time) = match text.split_at_checked(1)? {
-        ("+", time) => (1, time),
-        ("-", time) => (-1, time),
-        _ => return None,
-    };
-    i64::try_from(parse_duration(time)?).ok().map(|time| sign * time)
-}
-
 /// Formats a signed duration given in microseconds.
 pub(crate) fn signed_text(by: i64) -> String {
     format!("{}{}", if by < 0 { '-' } else { '+' }, duration_text(by.unsigned_abs()))
+}
+
+/// Formats a clock skew given in parts per million.
+pub(crate) fn skew_text(ppm: i32) -> String {
+    format!("{}{}", if ppm < 0 { '-' } else { '+' }, percent_text(ppm.unsigned_abs()))
+}
+
+/// Formats the groups of a partition as `{n1 n2} {n3}`.
+pub(crate) fn groups_text(groups: &[Vec<ProcessId>], names: Names) -> String {
+    let members = |group: &[ProcessId]| group.iter().map(|id| names.name(*id)).collect::<Vec<_>>().join(" ");
+    groups.iter().map(|group| format!("{{{}}}", members(group))).collect::<Vec<_>>().join(" ")
 }

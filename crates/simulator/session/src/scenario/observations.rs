@@ -9,7 +9,7 @@ use crate::views::metrics::measure_to_cursor;
 use crate::views::statistics::{Pool, Summary};
 use crate::words::args::{nested, plain};
 use crate::{ErrorMessage, MissingCode, SessionError};
-use consistory_checks::{Budget, Case, ConsistencyModel, Reason, Verdict};
+use consistory_checks::{Budget, ConsistencyModel, Reason, Verdict};
 use consistory_kernel::OperationStage;
 use consistory_protocol_api::AnySpec;
 use consistory_protocol_api::Recording;
@@ -178,17 +178,12 @@ fn took(timeline: &Recording, arguments: &[&str]) -> Option<Observation> {
     }
     let mut invoked = BTreeMap::new();
     let mut longest = None;
-    for segment in timeline.path() {
-        for event in segment.journal.operations_before(segment.until.min(timeline.world().steps())) {
-            let id = (event.client, event.serial);
-            match &event.stage {
-                OperationStage::Invoked(op) => {
-                    if is_of_kind(&timeline.spec.op_text(op)) {
-                        invoked.insert(id, event.time);
-                    }
-                }
-                OperationStage::Ended(_) => longest = longest.max(invoked.remove(&id).map(|start| event.time - start)),
-            }
+    for event in timeline.operations_on(timeline.current(), timeline.world().steps()) {
+        let id = (event.client, event.serial);
+        match &event.stage {
+            OperationStage::Invoked(op) if is_of_kind(&timeline.spec.op_text(op)) => _ = invoked.insert(id, event.time),
+            OperationStage::Invoked(_) => {}
+            OperationStage::Ended(_) => longest = longest.max(invoked.remove(&id).map(|start| event.time - start)),
         }
     }
     let facts = longest.map(|time| text!("observation.longest", time = Arg::Time(time)));
@@ -199,9 +194,8 @@ fn history(timeline: &Recording, arguments: &[&str]) -> Option<Observation> {
     let [verb @ ("satisfies" | "violates"), model] = arguments else { return None };
     let model = ConsistencyModel::from_id(model)?;
     let events = operation_events(timeline, timeline.world().steps());
-    let ClientHistory { history, object, initial, .. } = ClientHistory::from_events(events, timeline.spec.object, &[]);
-    let case = Case { history: &history, object, initial: &initial };
-    let verdict = model.check(case, &mut Budget::new(SEARCH_BUDGET));
+    let history = ClientHistory::from_events(events, timeline.spec.object, &[]);
+    let verdict = model.check(history.case(), &mut Budget::new(SEARCH_BUDGET));
     let key = match verdict {
         Verdict::Valid { .. } => "observation.satisfied",
         Verdict::Invalid { .. } => "observation.violated",

@@ -1,6 +1,7 @@
 //! Reads and sets parameters by name: those common to all runs, and the protocol's own.
 
 use crate::scenario::{lists, rules};
+use crate::words::args::plain;
 use crate::{ErrorMessage, SessionError};
 use consistory_kernel::{AnyWorld, Choice, Edit, MS, PPM, ParameterKind, Ppm, Setting, Time};
 use consistory_protocol_api::notation::{
@@ -189,13 +190,13 @@ fn clients_max(spec: &AnySpec) -> u16 {
 }
 
 fn fixed_parameter(name: &str) -> SessionError {
-    SessionError::new(ErrorMessage::FixedParameter.text().with("name", Arg::Plain(name.to_owned())))
+    SessionError::new(ErrorMessage::FixedParameter.with("name", name))
 }
 
 /// Finds one of the protocol's own parameters by name, and returns it with its index.
 fn find(spec: &'static AnySpec, name: &str) -> Result<(u8, Description), SessionError> {
     (0..=u8::MAX).zip(spec.descriptions()).find(|(_, parameter)| parameter.name == name).ok_or_else(|| {
-        let text = ErrorMessage::UnknownParameter.text().with("name", Arg::Plain(name.to_owned()));
+        let text = ErrorMessage::UnknownParameter.with("name", name);
         SessionError::new(text.with("known", Arg::Plain(known_names(spec))))
     })
 }
@@ -221,12 +222,8 @@ fn expected(domain: Domain) -> &'static str {
 }
 
 fn known_names(spec: &'static AnySpec) -> String {
-    COMMON
-        .into_iter()
-        .chain((spec.control_nodes > 0).then_some("servers"))
-        .chain(spec.descriptions().map(|parameter| parameter.name))
-        .collect::<Vec<_>>()
-        .join(", ")
+    let common = COMMON.into_iter().chain((spec.control_nodes > 0).then_some("servers"));
+    common.chain(spec.descriptions().map(|parameter| parameter.name)).collect::<Vec<_>>().join(", ")
 }
 
 /// Returns the names and values of the parameters that differ from the protocol's defaults, and always the seed.
@@ -251,11 +248,9 @@ pub fn values(setup: &AnySetup) -> Vec<(&'static str, String)> {
         ("client_retry", duration_text(setup.policy.retry_after)),
         ("client_give_up", duration_text(setup.policy.give_up_after)),
     ];
-    let protocol_parameters = setup.spec.parameters().into_iter();
-    values.extend(
-        protocol_parameters
-            .map(|parameter| (parameter.name, value_text(parameter.kind, &parameter.get(&setup.config)))),
-    );
+    for parameter in setup.spec.parameters() {
+        values.push((parameter.name, value_text(parameter.kind, &parameter.get(&setup.config))));
+    }
     values.extend(lists::describe(setup).iter().map(|list| (list.parameter.name, list.value())));
     values
 }
@@ -267,14 +262,9 @@ pub fn describe(setup: &AnySetup, world: &AnyWorld) -> Vec<ParameterInfo> {
     let info = |name, label, kind, now: Option<String>| {
         let at_start =
             start.iter().find(|(candidate, _)| *candidate == name).map(|(_, value)| value.clone()).unwrap_or_default();
-        ParameterInfo {
-            name,
-            label: Text::key(label),
-            kind,
-            live: now.is_some(),
-            value: now.unwrap_or_else(|| at_start.clone()),
-            at_start,
-        }
+        let live = now.is_some();
+        let value = now.unwrap_or_else(|| at_start.clone());
+        ParameterInfo { name, label: Text::key(label), kind, live, value, at_start }
     };
     let fixed = |name, label, kind| info(name, label, kind, None);
     let live = |name, label, now, kind| info(name, label, kind, Some(now));
@@ -344,13 +334,10 @@ fn parse_timeout(value: &str) -> Option<Time> {
 }
 
 fn out_of_range(name: &str, value: &str, limits: String) -> SessionError {
-    let text = ErrorMessage::ValueOutOfRange.text().with("name", Arg::Plain(name.to_owned()));
-    let text = text.with("value", Arg::Plain(value.to_owned()));
-    SessionError::new(text.with("limits", Arg::Plain(limits)))
+    SessionError::new(text!(ErrorMessage::ValueOutOfRange.key(), name = plain(name), value = plain(value), limits))
 }
 
 fn bad_value(name: &str, value: &str, expected: &'static str) -> SessionError {
-    let text = ErrorMessage::MalformedValue.text().with("name", Arg::Plain(name.to_owned()));
-    let text = text.with("value", Arg::Plain(value.to_owned()));
+    let text = ErrorMessage::MalformedValue.with("name", name).with("value", plain(value));
     SessionError::new(text.with("expected", Arg::Word(expected)))
 }

@@ -5,14 +5,15 @@ use super::keyword::{
     ALL, AT, BY_HAND, CHINESE, DOWN, ENGLISH, FREE, HOLDS, Keyword, LOSE_DISK, NOT, OFF, ON, REACHED, TEAR_DISK, UP,
     VIA, VIOLATED, WITHIN,
 };
+use super::script::Link;
 pub(crate) use super::script::{Action, Condition, Setting};
 pub use super::script::{Expected, Line, Script, Statement};
 pub use super::token::Token;
 pub(crate) use super::token::Tokens;
 use crate::scenario::{expected, notation};
 use crate::{ErrorMessage, SessionError};
-use consistory_kernel::{DiskOutcome, MessageAction, Moment, PlayMode, RandomFaults, RuleState, Time};
-use consistory_protocol_api::notation::parse_duration;
+use consistory_kernel::{DiskOutcome, Edit, MessageAction, MessageId, Moment, PlayMode, RandomFaults, RuleState, Time};
+use consistory_protocol_api::notation::{parse_duration, parse_ratio};
 use consistory_scene::figure::Step;
 
 /// The maximum size of a text, in bytes and in lines.
@@ -26,18 +27,12 @@ pub fn parse(text: &str) -> Result<Script<'_>, SessionError> {
     }
     let mut protocol = None;
     let mut title = None;
-    let mut about = Vec::new();
     let mut lines = Vec::new();
     let mut last = 1;
     for (number, text) in (1..).zip(text.lines()).take_while(|(_, line)| line.trim_end() != "----") {
         last = number;
         let mut tokens = Tokens::new(text, number);
-        let Some(first) = tokens.peek() else {
-            if let (Some(comment), None) = (text.trim().strip_prefix('#'), &protocol) {
-                about.push(comment.trim());
-            }
-            continue;
-        };
+        let Some(first) = tokens.peek() else { continue };
         if protocol.is_some() {
             if !read_title(&mut tokens, &mut title)? {
                 lines.push(line(&mut tokens)?);
@@ -50,17 +45,16 @@ pub fn parse(text: &str) -> Result<Script<'_>, SessionError> {
         tokens.finish()?;
     }
     let protocol = protocol.ok_or_else(|| ErrorMessage::NoProtocol.error().at(last, 1))?;
-    Ok(Script { protocol, lines, title, about })
+    Ok(Script { protocol, lines, title })
 }
 
 /// Parses a line such as `title en "A split vote"`. Returns `false` for any other statement, and an error for a second
 /// title.
 pub(crate) fn read_title(tokens: &mut Tokens<'_>, title: &mut Option<CustomText>) -> Result<bool, SessionError> {
-    let Some(keyword) = tokens.peek().filter(|first| first.text == Keyword::Title.text()) else { return Ok(false) };
+    let Some(keyword) = tokens.next_if(|first| first == Keyword::Title.text()) else { return Ok(false) };
     if title.is_some() {
         return Err(keyword.error(ErrorMessage::DuplicateTitle.text()));
     }
-    tokens.take();
     *title = Some(CustomText::parse(tokens, TITLE_MAX)?);
     Ok(true)
 }
@@ -72,10 +66,8 @@ fn caption(tokens: &mut Tokens<'_>) -> Result<Caption, SessionError> {
         return Ok(Caption::Own(CustomText::parse(tokens, CAPTION_MAX)?));
     }
     let mut caption = tokens.require("expected.word_key")?.text.to_owned();
-    while let Some(value) = tokens.peek().filter(|token| token.text.contains('=')) {
-        caption.push(' ');
-        caption.push_str(value.text);
-        tokens.take();
+    while let Some(value) = tokens.next_if(|text| text.contains('=')) {
+        caption.extend([" ", value.text]);
     }
     // Skip the declaration (`focus …`, `show …`). It is later looked up by the key in the protocol's own scenarios.
     if tokens.peek().is_some_and(|token| Step::KEYWORDS.contains(&token.text)) {
@@ -110,26 +102,18 @@ pub fn line<'a>(tokens: &mut Tokens<'a>) -> Result<Line<'a>, SessionError> {
 
 /// Parses `150ms`, or `150ms/2` for the moment after two of the events at exactly that time.
 fn moment(tokens: &mut Tokens<'_>) -> Result<Moment, SessionError> {
-    let token = tokens.require("expected.time")?;
-    let (time, ties) = token.text.split_once('/').map_or((token.text, None), |(time, ties)| (time, Some(ties)));
-    let ties = match ties {
-        None => Some(Moment::ALL),
-        Some(ties) => ties.parse().ok(),
-    };
-    match (parse_duration(time), ties) {
-        (Some(time), Some(ties)) => Ok(Moment { time, ties }),
-        _ => Err(token.unexpected("expected.time")),
-    }
+    tokens.read("expected.time", |text| match text.split_once('/') {
+        Some((time, ties)) => Some(Moment { time: parse_duration(time)?, ties: ties.parse().ok()? }),
+        None => parse_duration(text).map(Moment::after),
+    })
 }
 
 fn duration(tokens: &mut Tokens<'_>) -> Result<Time, SessionError> {
-    let token = tokens.require("expected.duration")?;
-    parse_duration(token.text).ok_or_else(|| token.unexpected("expected.duration"))
+    tokens.read("expected.duration", parse_duration)
 }
 
 fn settings<'a>(tokens: &mut Tokens<'a>, expected: &'static str) -> Result<Vec<Setting<'a>>, SessionError> {
-    let first = tokens.require(expected)?;
-    std::iter::once(first).chain(tokens.rest()).map(|token| setting(token, expected)).collect()
+    tokens.require_rest(expected)?.into_iter().map(|token| setting(token, expected)).collect()
 }
 
 /// Parses a name and its value, such as `nodes=5`.
@@ -141,8 +125,8 @@ pub fn setting<'a>(token: Token<'a>, expected: &'static str) -> Result<Setting<'
 
 /// Parses a keyword and a duration, such as `up 200ms`.
 fn named_duration(tokens: &mut Tokens<'_>, name: &str) -> Result<Time, SessionError> {
-    let token = tokens.require(expected::FLAP)?;
-    if token.text == name { duration(tokens) } else { Err(token.unexpected(expected::FLAP)) }
+    tokens.require_word(name, expected::FLAP)?;
+    duration(tokens)
 }
 
 /// Parses the optional suffix of `crash` that says what happens to the disk.
@@ -153,9 +137,8 @@ fn disk(tokens: &mut Tokens<'_>) -> Result<DiskOutcome, SessionError> {
     if !tokens.take_if(TEAR_DISK) {
         return Ok(DiskOutcome::Kept);
     }
-    let token = tokens.require("expected.writes")?;
-    let writes = token.text.parse().ok().filter(|writes| (1..=DiskOutcome::TORN_MAX).contains(writes));
-    writes.map(DiskOutcome::Torn).ok_or_else(|| token.unexpected("expected.writes"))
+    let writes = |text: &str| text.parse().ok().filter(|writes| (1..=DiskOutcome::TORN_MAX).contains(writes));
+    tokens.read("expected.writes", writes).map(DiskOutcome::Torn)
 }
 
 fn fault_injection(tokens: &mut Tokens<'_>) -> Result<RandomFaults, SessionError> {
@@ -180,19 +163,14 @@ pub(crate) fn play_mode_named(name: &str) -> Option<PlayMode> {
 
 fn await_statement<'a>(tokens: &mut Tokens<'a>) -> Result<Statement<'a>, SessionError> {
     let mut condition = vec![tokens.require(expected::CONDITION)?];
-    while let Some(token) = tokens.peek().filter(|token| token.text != WITHIN) {
-        condition.push(token);
-        tokens.take();
-    }
-    let within = tokens.require(expected::WITHIN)?;
-    debug_assert_eq!(within.text, WITHIN);
+    condition.extend(std::iter::from_fn(|| tokens.next_if(|text| text != WITHIN)));
+    tokens.require_word(WITHIN, expected::WITHIN)?;
     Ok(Statement::Await(condition, duration(tokens)?))
 }
 
 fn expected<'a>(tokens: &mut Tokens<'a>) -> Result<Expected<'a>, SessionError> {
     if tokens.take_if(NOT) {
-        let first = tokens.require(expected::CONDITION)?;
-        return Ok(Expected::Not(std::iter::once(first).chain(tokens.rest()).collect()));
+        return tokens.require_rest(expected::CONDITION).map(Expected::Not);
     }
     let subject = tokens.require("expected.property_or_condition")?;
     if tokens.take_if(HOLDS) {
@@ -209,58 +187,37 @@ fn expected<'a>(tokens: &mut Tokens<'a>) -> Result<Expected<'a>, SessionError> {
 
 /// Parses the arguments of an action. Returns `None` if the keyword is not that of an action.
 fn action<'a>(keyword: Keyword, tokens: &mut Tokens<'a>) -> Result<Option<Action<'a>>, SessionError> {
+    let node = |tokens: &mut Tokens<'a>| tokens.require("expected.node");
     let action = match keyword {
-        Keyword::Crash => {
-            let node = tokens.require("expected.node")?;
-            Action::Crash(node, disk(tokens)?)
-        }
-        Keyword::Restart => Action::Restart(tokens.require("expected.node")?),
-        Keyword::Leave => Action::Leave(tokens.require("expected.node")?),
-        Keyword::Join => Action::Join(tokens.require("expected.node")?),
-        Keyword::Pause => Action::Pause(tokens.require("expected.node")?),
-        Keyword::Resume => Action::Resume(tokens.require("expected.node")?),
-        Keyword::Timeout => Action::Rearm(tokens.require("expected.node")?, 0),
-        Keyword::Rearm => Action::Rearm(tokens.require("expected.node")?, duration(tokens)?),
+        Keyword::Crash => Action::Crash(node(tokens)?, disk(tokens)?),
+        Keyword::Restart => Action::Process(Edit::Restart, node(tokens)?),
+        Keyword::Leave => Action::Process(Edit::Leave, node(tokens)?),
+        Keyword::Join => Action::Process(Edit::Join, node(tokens)?),
+        Keyword::Pause => Action::Process(Edit::Pause, node(tokens)?),
+        Keyword::Resume => Action::Process(Edit::Resume, node(tokens)?),
+        Keyword::Timeout => Action::Timed(Edit::Rearm, node(tokens)?, 0),
+        Keyword::Rearm => Action::Timed(Edit::Rearm, node(tokens)?, duration(tokens)?),
         Keyword::Spread => Action::Spread,
         Keyword::Align => Action::Align,
-        Keyword::Skew => {
-            let node = tokens.require("expected.node")?;
-            let token = tokens.require("expected.skew")?;
-            Action::Skew(node, parse_skew(token.text).ok_or_else(|| token.unexpected("expected.skew"))?)
-        }
-        Keyword::Cut | Keyword::Restore => {
-            let (from, to, both) = link(tokens)?;
-            if keyword == Keyword::Cut { Action::Cut(from, to, both) } else { Action::Mend(from, to, both) }
-        }
+        Keyword::Skew => Action::Skew(node(tokens)?, tokens.read("expected.skew", parse_skew)?),
+        Keyword::Cut => Action::Link(Edit::Cut, link(tokens)?),
+        Keyword::Restore => Action::Link(Edit::Mend, link(tokens)?),
         Keyword::Partition => Action::Partition(groups(tokens)?),
-        Keyword::Heal if tokens.take_if(ALL) => Action::Calm,
-        Keyword::Heal => Action::Heal,
-        Keyword::Slow => Action::Slow(tokens.require("expected.node")?, duration(tokens)?),
-        Keyword::SlowDisk => Action::SlowDisk(tokens.require("expected.node")?, duration(tokens)?),
-        Keyword::Jump => {
-            let node = tokens.require("expected.node")?;
-            let token = tokens.require("expected.jump")?;
-            Action::Jump(node, notation::parse_signed(token.text).ok_or_else(|| token.unexpected("expected.jump"))?)
-        }
+        Keyword::Heal if tokens.take_if(ALL) => Action::Plain(Edit::Calm),
+        Keyword::Heal => Action::Plain(Edit::Heal),
+        Keyword::Slow => Action::Timed(Edit::Slow, node(tokens)?, duration(tokens)?),
+        Keyword::SlowDisk => Action::Timed(Edit::SlowDisk, node(tokens)?, duration(tokens)?),
+        Keyword::Jump => Action::Jump(node(tokens)?, tokens.read("expected.jump", parse_jump)?),
         Keyword::Flap => {
-            let (from, to, both) = link(tokens)?;
-            let up = named_duration(tokens, UP)?;
-            Action::Flap { from, to, both, up, down: named_duration(tokens, DOWN)? }
+            Action::Flap { link: link(tokens)?, up: named_duration(tokens, UP)?, down: named_duration(tokens, DOWN)? }
         }
-        Keyword::InjectFaults if tokens.take_if(OFF) => Action::Storm(None),
-        Keyword::InjectFaults => Action::Storm(Some(fault_injection(tokens)?)),
+        Keyword::InjectFaults if tokens.take_if(OFF) => Action::Plain(Edit::Storm(None)),
+        Keyword::InjectFaults => Action::Plain(Edit::Storm(Some(fault_injection(tokens)?))),
         Keyword::Adversary => {
-            let token = tokens.require(expected::SWITCH)?;
-            match token.text {
-                ON => Action::Adversary(true),
-                OFF => Action::Adversary(false),
-                _ => return Err(token.unexpected(expected::SWITCH)),
-            }
+            let is_on = tokens.read(expected::SWITCH, |text| matches!(text, ON | OFF).then_some(text == ON))?;
+            Action::Plain(Edit::Adversary(is_on))
         }
-        Keyword::Play => {
-            let token = tokens.require("expected.play")?;
-            Action::Play(play_mode_named(token.text).ok_or_else(|| token.unexpected("expected.play"))?)
-        }
+        Keyword::Play => Action::Plain(Edit::Play(tokens.read("expected.play", play_mode_named)?)),
         Keyword::Fire => Action::Fire(tokens.require("expected.process")?, tokens.require("expected.timer")?),
         Keyword::Mutant => {
             let token = tokens.require(expected::MUTANT)?;
@@ -275,8 +232,8 @@ fn action<'a>(keyword: Keyword, tokens: &mut Tokens<'a>) -> Result<Option<Action
             Action::Patience(tokens.require("expected.client")?, settings(tokens, expected::TIMEOUT_OPTION)?)
         }
         Keyword::Latency => {
-            let (from, to) = arrow(tokens)?;
-            Action::LinkLatency(from, to, tokens.require("expected.latency")?)
+            let from = tokens.require("expected.process")?;
+            Action::LinkLatency(from, arrow_to(tokens)?, tokens.require("expected.latency")?)
         }
         Keyword::Drop => message_action(tokens, |_| Ok(MessageAction::Drop))?,
         Keyword::Hold => message_action(tokens, |_| Ok(MessageAction::Hold))?,
@@ -286,9 +243,8 @@ fn action<'a>(keyword: Keyword, tokens: &mut Tokens<'a>) -> Result<Option<Action
         Keyword::Delay => message_action(tokens, |tokens| duration(tokens).map(MessageAction::Delay))?,
         Keyword::Client => {
             let client = tokens.require("expected.client")?;
-            let via = if tokens.take_if(VIA) { Some(tokens.require("expected.node")?) } else { None };
-            let first = tokens.require(expected::OPERATION)?;
-            Action::Client { client, via, operation: std::iter::once(first).chain(tokens.rest()).collect() }
+            let via = if tokens.take_if(VIA) { Some(node(tokens)?) } else { None };
+            Action::Client { client, via, operation: tokens.require_rest(expected::OPERATION)? }
         }
         Keyword::Protocol
         | Keyword::Reseed
@@ -311,53 +267,30 @@ fn message_action<'a>(
     act: fn(&mut Tokens<'_>) -> Result<MessageAction, SessionError>,
 ) -> Result<Action<'a>, SessionError> {
     let subject = tokens.require("expected.message")?;
-    let numbered = subject.text.strip_prefix('m').is_some_and(|number| number.parse::<u32>().is_ok());
-    let (from, to, kind) = if numbered {
-        (subject, subject, None)
-    } else {
-        let to = arrow_to(tokens)?;
-        let kind = tokens.peek().filter(|token| parse_duration(token.text).is_none());
-        if kind.is_some() {
-            tokens.take();
-        }
-        (subject, to, kind)
-    };
-    let act = act(tokens)?;
-    Ok(if numbered { Action::Message(subject, act) } else { Action::Next { from, to, kind, act } })
+    if let Some(number) = subject.text.strip_prefix('m').and_then(|number| number.parse().ok()) {
+        return Ok(Action::Plain(Edit::Message(MessageId(number), act(tokens)?)));
+    }
+    let to = arrow_to(tokens)?;
+    let kind = tokens.next_if(|text| parse_duration(text).is_none());
+    Ok(Action::Next { from: subject, to, kind, act: act(tokens)? })
 }
 
-/// Parses `n1 -> n3` or `n1 -- n3`. The flag is `true` for both directions.
-fn link<'a>(tokens: &mut Tokens<'a>) -> Result<(Token<'a>, Token<'a>, bool), SessionError> {
+/// Parses `n1 -> n3` or `n1 -- n3`.
+fn link<'a>(tokens: &mut Tokens<'a>) -> Result<Link<'a>, SessionError> {
     let from = tokens.require("expected.process")?;
-    let arrow = tokens.require("expected.arrow")?;
-    let both = match arrow.text {
-        "->" => false,
-        "--" => true,
-        _ => return Err(arrow.unexpected("expected.arrow")),
-    };
-    Ok((from, tokens.require("expected.process")?, both))
-}
-
-fn arrow<'a>(tokens: &mut Tokens<'a>) -> Result<(Token<'a>, Token<'a>), SessionError> {
-    let from = tokens.require("expected.process")?;
-    Ok((from, arrow_to(tokens)?))
+    let is_two_way = tokens.read("expected.arrow", |arrow| matches!(arrow, "->" | "--").then_some(arrow == "--"))?;
+    Ok(Link { from, to: tokens.require("expected.process")?, is_two_way })
 }
 
 fn arrow_to<'a>(tokens: &mut Tokens<'a>) -> Result<Token<'a>, SessionError> {
-    let arrow = tokens.require("expected.one_way")?;
-    if arrow.text != "->" {
-        return Err(arrow.unexpected("expected.one_way"));
-    }
+    tokens.require_word("->", "expected.one_way")?;
     tokens.require("expected.process")
 }
 
 fn groups<'a>(tokens: &mut Tokens<'a>) -> Result<Vec<Vec<Token<'a>>>, SessionError> {
     let mut groups = Vec::new();
     loop {
-        let open = tokens.require("expected.group")?;
-        if open.text != "{" {
-            return Err(open.unexpected("expected.group"));
-        }
+        tokens.require_word("{", "expected.group")?;
         let mut group = Vec::new();
         loop {
             let token = tokens.require("expected.group_end")?;
@@ -375,12 +308,17 @@ fn groups<'a>(tokens: &mut Tokens<'a>) -> Result<Vec<Vec<Token<'a>>>, SessionErr
 }
 
 /// Parses a clock skew such as `+15%` or `-0.5%` into parts per million.
-pub(crate) fn parse_skew(text: &str) -> Option<i32> {
-    let (sign, ratio) = match text.split_at_checked(1)? {
-        ("+", ratio) => (1, ratio),
-        ("-", ratio) => (-1, ratio),
-        _ => return None,
-    };
-    let ratio = consistory_protocol_api::notation::parse_ratio(ratio)?;
-    i32::try_from(ratio).ok().map(|ratio| sign * ratio)
+fn parse_skew(text: &str) -> Option<i32> {
+    let (sign, ratio) = split_sign(text)?;
+    Some(sign * i32::try_from(parse_ratio(ratio)?).ok()?)
+}
+
+/// Parses a signed duration, such as `+200ms` or `-1s`, into microseconds.
+fn parse_jump(text: &str) -> Option<i64> {
+    let (sign, time) = split_sign(text)?;
+    Some(i64::from(sign) * i64::try_from(parse_duration(time)?).ok()?)
+}
+
+fn split_sign(text: &str) -> Option<(i32, &str)> {
+    text.strip_prefix('+').map(|rest| (1, rest)).or(text.strip_prefix('-').map(|rest| (-1, rest)))
 }

@@ -6,7 +6,6 @@ use crate::scenario::{notation, parameters};
 use consistory_kernel::{Body, Edit, MessageAction, Moment, PlayMode, ProcessId, RuleState, Time};
 use consistory_protocol_api::notation::{duration_text, latency_text, percent_text};
 use consistory_protocol_api::{AnySetup, Recording};
-use std::fmt::Write;
 
 /// The standard and the released spelling of a renamed option.
 const RENAMED_OPTION: (&str, &str) = ("spare=none", "spare=nobody");
@@ -74,12 +73,8 @@ fn push(text: &mut String, line: &str) {
 
 /// Formats a moment as `300ms`, or as `300ms/2` if it is between two events of that time.
 pub fn moment_text(moment: Moment) -> String {
-    let mut text = duration_text(moment.time);
-    if moment.ties != Moment::ALL {
-        // Writing to a string cannot fail.
-        let _ = write!(text, "/{}", moment.ties);
-    }
-    text
+    let time = duration_text(moment.time);
+    if moment.ties == Moment::ALL { time } else { format!("{time}/{}", moment.ties) }
 }
 
 /// Formats an edit as a statement.
@@ -93,19 +88,12 @@ pub fn statement(setup: &AnySetup, edit: &Edit) -> String {
         Edit::Join(node) => format!("join {}", name(node)),
         Edit::Pause(node) => format!("pause {}", name(node)),
         Edit::Resume(node) => format!("resume {}", name(node)),
-        Edit::Skew(node, ppm) => {
-            let sign = if *ppm < 0 { '-' } else { '+' };
-            format!("skew {} {sign}{}", name(node), percent_text(ppm.unsigned_abs()))
-        }
+        Edit::Skew(node, ppm) => format!("skew {} {}", name(node), notation::skew_text(*ppm)),
         Edit::Rearm(node, 0) => format!("timeout {}", name(node)),
         Edit::Rearm(node, after) => format!("rearm {} {}", name(node), duration_text(*after)),
         Edit::Cut(from, to) => format!("cut {} -> {}", name(from), name(to)),
         Edit::Mend(from, to) => format!("restore {} -> {}", name(from), name(to)),
-        Edit::Partition(groups) => {
-            let group =
-                |group: &Vec<ProcessId>| format!("{{{}}}", group.iter().map(name).collect::<Vec<_>>().join(" "));
-            format!("partition {}", groups.iter().map(group).collect::<Vec<_>>().join(" "))
-        }
+        Edit::Partition(groups) => format!("partition {}", notation::groups_text(groups, names)),
         Edit::Heal => "heal".to_owned(),
         Edit::Latency(latency) => format!("set latency={}", latency_text(latency)),
         Edit::LinkLatency(from, to, latency) => {

@@ -45,7 +45,7 @@ pub(crate) fn set(setup: &mut AnySetup, value: &str) -> Result<(), SessionError>
     let (id, state) = value.strip_prefix('-').map_or((value, RuleState::Off), |id| (id, RuleState::On));
     let number = number(setup.spec, id).ok_or_else(|| {
         let ids: Vec<&str> = setup.spec.mutants.iter().map(|mutant| mutant.id).collect();
-        let text = ErrorMessage::UnknownMutant.text().with("name", Arg::Plain(id.to_owned()));
+        let text = ErrorMessage::UnknownMutant.with("name", id);
         SessionError::new(text.with("known", Arg::Plain(ids.join(", "))))
     })?;
     match state {
@@ -58,15 +58,11 @@ pub(crate) fn set(setup: &mut AnySetup, value: &str) -> Result<(), SessionError>
 /// Returns every rule with its state in `world`.
 pub fn rules(setup: &AnySetup, world: &AnyWorld) -> Vec<Rule> {
     let state = |is_off| if is_off { RuleState::Off } else { RuleState::On };
+    let property = |id| setup.spec.properties.iter().find(|property| property.id == id);
     let rule = |(number, mutant): (u8, &consistory_protocol_api::MutantInfo)| Rule {
         id: mutant.id,
         says: Text::key(mutant.says),
-        breaks: setup
-            .spec
-            .properties
-            .iter()
-            .find(|property| property.id == mutant.breaks)
-            .map(|property| Text::key(property.name)),
+        breaks: property(mutant.breaks).map(|property| Text::key(property.name)),
         now: state(world.has_mutant(number)),
         at_start: state(setup.mutants >> number & 1 == 1),
     };

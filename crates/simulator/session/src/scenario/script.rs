@@ -2,7 +2,7 @@
 
 use super::custom_text::{Caption, CustomText};
 use super::token::Token;
-use consistory_kernel::{DiskOutcome, MessageAction, Moment, PlayMode, RandomFaults, RuleState, Time};
+use consistory_kernel::{DiskOutcome, Edit, MessageAction, Moment, ProcessId, RuleState, Time};
 
 /// A parsed scenario.
 #[derive(Clone, Debug)]
@@ -13,8 +13,6 @@ pub struct Script<'a> {
     pub lines: Vec<Line<'a>>,
     /// The custom title, if any.
     pub title: Option<CustomText>,
-    /// The comment lines at the top of the text.
-    pub about: Vec<&'a str>,
 }
 
 /// One line.
@@ -70,38 +68,26 @@ pub enum Expected<'a> {
 /// An action on the run.
 #[derive(Clone, Debug)]
 pub enum Action<'a> {
+    /// An edit that names nothing to resolve: `heal`, `drop m17`, `inject-faults off`, `adversary on`, `play by-hand`.
+    Plain(Edit),
+    /// An edit of a process: `restart n1`, and likewise `leave`, `join`, `pause` and `resume`.
+    Process(fn(ProcessId) -> Edit, Token<'a>),
+    /// An edit of a node with a duration: `timeout n1`, `rearm n1 40ms`, `slow n1 20ms`, `slow-disk n1 20ms`.
+    Timed(fn(ProcessId, Time) -> Edit, Token<'a>, Time),
+    /// An edit of each direction of a link: `cut n1 -> n2`, `restore n1 -- n2`.
+    Link(fn(ProcessId, ProcessId) -> Edit, Link<'a>),
     /// `crash n1`, `crash n1 lose-disk`, `crash n1 tear-disk 2`.
     Crash(Token<'a>, DiskOutcome),
-    /// `restart n1`.
-    Restart(Token<'a>),
-    /// `leave n1`.
-    Leave(Token<'a>),
-    /// `join n1`.
-    Join(Token<'a>),
-    /// `pause n1`.
-    Pause(Token<'a>),
-    /// `resume n1`.
-    Resume(Token<'a>),
-    /// `timeout n1`, or `rearm n1 40ms`.
-    Rearm(Token<'a>, Time),
     /// `spread`.
     Spread,
     /// `align`.
     Align,
     /// `skew n1 +15%`, in parts per million.
     Skew(Token<'a>, i32),
-    /// `cut n1 -> n2`, or `cut n1 -- n2` for both directions, which sets the flag.
-    Cut(Token<'a>, Token<'a>, bool),
-    /// `restore n1 -> n2`, `restore n1 -- n2`.
-    Mend(Token<'a>, Token<'a>, bool),
     /// `partition {n1 n2} {n3 n4 n5}`.
     Partition(Vec<Vec<Token<'a>>>),
-    /// `heal`.
-    Heal,
     /// `latency n1 -> n2 40ms`: a distribution for one direction of a link.
     LinkLatency(Token<'a>, Token<'a>, Token<'a>),
-    /// `drop m17`, `delay m17 40ms`.
-    Message(Token<'a>, MessageAction),
     /// `drop n1 -> n2 AppendEntries`: the next such message.
     Next {
         /// Sender.
@@ -122,41 +108,33 @@ pub enum Action<'a> {
         /// The operation's tokens.
         operation: Vec<Token<'a>>,
     },
-    /// `slow n1 20ms`; `slow n1 0ms` ends it.
-    Slow(Token<'a>, Time),
-    /// `slow-disk n1 20ms`.
-    SlowDisk(Token<'a>, Time),
     /// `jump n1 +200ms`, in microseconds.
     Jump(Token<'a>, i64),
     /// `flap n1 -> n2 up 200ms down 100ms`.
     Flap {
-        /// The sending end.
-        from: Token<'a>,
-        /// The receiving end.
-        to: Token<'a>,
-        /// Whether the link flaps in both directions.
-        both: bool,
+        /// The link.
+        link: Link<'a>,
         /// How long the link stays up, in microseconds.
         up: Time,
         /// How long the link stays down, in microseconds.
         down: Time,
     },
-    /// `heal all`.
-    Calm,
-    /// `inject-faults faults=20 every=200ms..600ms lasting=200ms..900ms spare=majority`, `inject-faults off`.
-    Storm(Option<RandomFaults>),
-    /// `adversary on`, `adversary off`.
-    Adversary(bool),
     /// `mutant count-old-terms` disables the rule; `mutant count-old-terms off` enables it again.
     Mutant(Token<'a>, RuleState),
     /// `workload c1 read=6 write=3 cas=1 keys=2 think=20ms..60ms ask=any`, `workload c1 off`.
     Workload(Token<'a>, Vec<Setting<'a>>),
     /// `client-timeouts c1 retry=250ms give_up=2s`.
     Patience(Token<'a>, Vec<Setting<'a>>),
-    /// `play by-hand`, `play free`.
-    Play(PlayMode),
     /// `fire n1 election`, `fire c1 retry`.
     Fire(Token<'a>, Token<'a>),
+}
+
+/// `n1 -> n2`, or `n1 -- n2` for both directions.
+#[derive(Clone, Debug)]
+pub struct Link<'a> {
+    pub(super) from: Token<'a>,
+    pub(super) to: Token<'a>,
+    pub(super) is_two_way: bool,
 }
 
 /// A name and its value.

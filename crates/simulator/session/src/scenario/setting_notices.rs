@@ -28,19 +28,11 @@ pub struct SettingNotice {
 
 /// Returns the notices for a setup and the edits that have been applied to it. Empty if the protocol's code is not loaded.
 pub fn setting_notices<'a>(setup: &AnySetup, edits: impl Iterator<Item = &'a Edit>) -> Vec<SettingNotice> {
-    notices(setup, edits, None)
+    run_notices(setup, edits, None)
 }
 
-/// Like [`setting_notices`], with the advice that follows from the state of the run.
+/// Like [`setting_notices`], with the advice that follows from the state of the run, if that is given.
 pub(crate) fn run_notices<'a>(
-    setup: &AnySetup,
-    edits: impl Iterator<Item = &'a Edit>,
-    world: &AnyWorld,
-) -> Vec<SettingNotice> {
-    notices(setup, edits, Some(world))
-}
-
-fn notices<'a>(
     setup: &AnySetup,
     edits: impl Iterator<Item = &'a Edit>,
     world: Option<&AnyWorld>,
@@ -79,13 +71,8 @@ fn notices<'a>(
         let text = text.with("name", Arg::Plain(name)).with("effect", Arg::Text(Box::new(effect.clone())));
         let is_warning = matches!(note.effect, SettingEffect::Limited { .. } | SettingEffect::Advised(_))
             || used.contains(&note.subject);
-        SettingNotice {
-            subject: note.subject,
-            is_statement: parameter.is_none() && !CLIENT_TIMEOUTS.contains(&note.subject),
-            effect,
-            text,
-            is_warning,
-        }
+        let is_statement = parameter.is_none() && !CLIENT_TIMEOUTS.contains(&note.subject);
+        SettingNotice { subject: note.subject, is_statement, effect, text, is_warning }
     };
     notes.as_slice().iter().map(notice).collect()
 }

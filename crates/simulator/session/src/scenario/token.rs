@@ -81,11 +81,14 @@ impl<'a> Tokens<'a> {
         Some(token)
     }
 
+    /// Consumes the next token if its text meets a condition.
+    pub(super) fn next_if(&mut self, is_wanted: impl FnOnce(&str) -> bool) -> Option<Token<'a>> {
+        self.peek().filter(|token| is_wanted(token.text)).and_then(|_| self.take())
+    }
+
     /// Consumes the next token if it equals `wanted`, and returns whether it did.
     pub(crate) fn take_if(&mut self, wanted: &str) -> bool {
-        let matches = self.peek().is_some_and(|token| token.text == wanted);
-        self.next += usize::from(matches);
-        matches
+        self.next_if(|text| text == wanted).is_some()
     }
 
     /// Consumes the next token. If there is none, the error names what was `expected`.
@@ -97,6 +100,23 @@ impl<'a> Tokens<'a> {
         })
     }
 
+    /// Consumes the next token and reads it. If that fails, the error names what was `expected`.
+    pub(super) fn read<T>(&mut self, expected: &'static str, read: fn(&str) -> Option<T>) -> Result<T, SessionError> {
+        let token = self.require(expected)?;
+        read(token.text).ok_or_else(|| token.unexpected(expected))
+    }
+
+    /// Consumes the next token, which must be `word`.
+    pub(crate) fn require_word(&mut self, word: &str, expected: &'static str) -> Result<Token<'a>, SessionError> {
+        let token = self.require(expected)?;
+        if token.text == word { Ok(token) } else { Err(token.unexpected(expected)) }
+    }
+
+    /// Consumes all remaining tokens, of which there must be at least one.
+    pub(super) fn require_rest(&mut self, expected: &'static str) -> Result<Vec<Token<'a>>, SessionError> {
+        Ok(std::iter::once(self.require(expected)?).chain(self.rest()).collect())
+    }
+
     /// Consumes all remaining tokens.
     pub fn rest(&mut self) -> Vec<Token<'a>> {
         let rest = self.words.split_off(self.next);
@@ -106,22 +126,15 @@ impl<'a> Tokens<'a> {
 
     /// Returns an error if any tokens remain.
     pub(crate) fn finish(&self) -> Result<(), SessionError> {
-        match self.peek() {
-            None => Ok(()),
-            Some(token) => {
-                let text = ErrorMessage::SurplusWord.text().with("found", Arg::Plain(token.text.to_owned()));
-                Err(SessionError::new(text).at(token.line, token.column))
-            }
-        }
+        let Some(token) = self.peek() else { return Ok(()) };
+        Err(token.error(ErrorMessage::SurplusWord.with("found", token.text)))
     }
 }
 
 impl Token<'_> {
     /// Returns an error saying that this token is not what was `expected`.
     pub(crate) fn unexpected(self, expected: &'static str) -> SessionError {
-        let found = Arg::Plain(self.text.to_owned());
-        let text = ErrorMessage::UnexpectedWord.text().with("found", found).with("expected", Arg::Word(expected));
-        self.error(text)
+        self.error(ErrorMessage::UnexpectedWord.with("found", self.text).with("expected", Arg::Word(expected)))
     }
 
     /// Returns an error at this token's position.

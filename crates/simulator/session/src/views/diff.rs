@@ -43,15 +43,9 @@ impl NodeState {
         let Card { id, status, role, badge, strip, fields, .. } = card;
         // The role and badge of a crashed node's card only repeat its status.
         let unless_down = |text: Text| (status != Status::Crashed).then_some(text);
-        let (role, badge) = (unless_down(role), unless_down(badge));
-        Self {
-            id,
-            status,
-            role,
-            badge,
-            log: strip.filter(|strip| strip.holds == StripKind::Log).unwrap_or_default(),
-            fields: inspector_fields.into_iter().chain(fields).collect(),
-        }
+        let log = strip.filter(|strip| strip.holds == StripKind::Log).unwrap_or_default();
+        let fields = inspector_fields.into_iter().chain(fields).collect();
+        Self { id, status, role: unless_down(role), badge: unless_down(badge), log, fields }
     }
 }
 
@@ -285,9 +279,9 @@ pub(crate) fn diff_branches(timeline: &Recording, one: BranchId, other: BranchId
 /// edit may have been made on both.
 fn first_difference(timeline: &Recording, one: BranchId, other: BranchId) -> Option<StepId> {
     let paths = [timeline.path_of(one), timeline.path_of(other)];
-    let inspector_fields = paths.iter().filter_map(|path| path.last()).map(|segment| segment.until.0).min()?;
+    let end = paths.iter().filter_map(|path| path.last()).map(|segment| segment.until.0).min()?;
     let lines_of = |branch: BranchId, step: StepId| feed::of_step_on(timeline, branch, step);
-    (fork_step(&paths).0..inspector_fields).map(StepId).find(|step| lines_of(one, *step) != lines_of(other, *step))
+    (fork_step(&paths).0..end).map(StepId).find(|step| lines_of(one, *step) != lines_of(other, *step))
 }
 
 /// Returns the first step that two paths do not share.

@@ -54,15 +54,8 @@ pub fn events(timeline: &Recording) -> Vec<Event> {
 
 /// Returns a line of narration as an event that belongs to no process.
 pub(crate) fn narration(time: Time, text: Text) -> Event {
-    Event {
-        step: StepId::NONE,
-        time,
-        kind: EventKind::Local,
-        process: None,
-        cause: None,
-        lines: vec![text],
-        is_notable: true,
-    }
+    let (step, lines) = (StepId::NONE, vec![text]);
+    Event { step, time, kind: EventKind::Local, process: None, cause: None, lines, is_notable: true }
 }
 
 fn event_at(timeline: &Recording, edits: &[(StepId, &Edit)], step: StepId) -> Option<Event> {

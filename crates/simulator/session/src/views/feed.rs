@@ -1,12 +1,13 @@
 //! The event feed: each event and its reason, as translatable text.
 
+use crate::scenario::notation::{groups_text, skew_text};
 use crate::views::routing::request_target;
 use consistory_kernel::{
     Body, BranchId, DiskOutcome, Edit, Fact, Journal, MarkKind, MessageAction, NoteRecord, Opaque, OperationEvent,
     OperationStage, Outcome, ParameterKind, PlayMode, ProcessId, RuleState, Setting, StepId, StepKind, StepRecord,
     notes,
 };
-use consistory_protocol_api::notation::{duration_text, latency_label, percent_text};
+use consistory_protocol_api::notation::{duration_text, latency_label, percent_text, setting_text};
 use consistory_protocol_api::{AnySpec, Names, Recording, message_name};
 use consistory_scene::{Arg, FeedLine, Text, text};
 
@@ -54,8 +55,7 @@ pub fn lines(timeline: &Recording, until: StepId, limit: usize, detail: Detail) 
 pub(crate) fn insert_skipped(timeline: &Recording, lines: &mut Vec<FeedLine>, limit: usize) {
     let all = timeline.skipped();
     for skipped in &all[all.len().saturating_sub(limit)..] {
-        let action = Arg::Text(Box::new(edit_text(timeline.spec, skipped.edit, timeline.names())));
-        let text = text!("feed.skipped", action);
+        let text = text!("feed.skipped", action = edit_text(timeline.spec, skipped.edit, timeline.names()));
         // It is no step of its own, so it belongs to the previous one.
         let step = StepId(skipped.step.0.saturating_sub(1));
         let index = lines.partition_point(|line| line.step > step);
@@ -134,8 +134,7 @@ fn headline(timeline: &Recording, edit: Option<&Edit>, record: &StepRecord, name
         StepKind::Boot => Some((text!("feed.booted", node = actor), false)),
         StepKind::Deliver => {
             let message = ended_message_name(timeline, record);
-            let text = text!("feed.delivered", node = actor, message);
-            Some((text.with("from", Arg::Process(record.peer)), false))
+            Some((text!("feed.delivered", node = actor, message, from = record.peer), false))
         }
         StepKind::Timer => Some((text!("feed.timer", node = actor), false)),
         StepKind::Disk => Some((text!("feed.written", node = actor), false)),
@@ -192,7 +191,7 @@ fn operation_text(timeline: &Recording, branch: BranchId, event: &OperationEvent
     let (key, label) = match &event.stage {
         OperationStage::Invoked(op) => ("feed.invoked", timeline.spec.label(op)),
         OperationStage::Ended(outcome) => {
-            let op = find_invocation(timeline, branch, event)?;
+            let op = find_invocation(timeline, branch, StepId(event.step.0 + 1), event.client, event.serial)?;
             match outcome {
                 Outcome::Ok(reply) => ("feed.ok", timeline.spec.answered(op, reply)),
                 Outcome::Failed => ("feed.failed", timeline.spec.label(op)),
@@ -203,14 +202,17 @@ fn operation_text(timeline: &Recording, branch: BranchId, event: &OperationEvent
     Some(text!(key, client = event.client, operation = label))
 }
 
-/// Finds the operation that `end` completes on a branch's path.
-fn find_invocation<'a>(timeline: &'a Recording, branch: BranchId, end: &OperationEvent) -> Option<&'a Opaque> {
-    timeline.path_of(branch).into_iter().rev().find_map(|segment| {
-        let events = segment.journal.operations_before(segment.until.min(StepId(end.step.0 + 1)));
-        events.iter().rev().find_map(|event| match &event.stage {
-            OperationStage::Invoked(op) if event.client == end.client && event.serial == end.serial => Some(op),
-            OperationStage::Invoked(_) | OperationStage::Ended(_) => None,
-        })
+/// Finds the operation that a client has invoked under the number `serial`, before a step of a branch's path.
+pub(crate) fn find_invocation(
+    timeline: &Recording,
+    branch: BranchId,
+    before: StepId,
+    client: ProcessId,
+    serial: u32,
+) -> Option<&Opaque> {
+    timeline.operations_on(branch, before).rev().find_map(|event| match &event.stage {
+        OperationStage::Invoked(op) if event.client == client && event.serial == serial => Some(op),
+        OperationStage::Invoked(_) | OperationStage::Ended(_) => None,
     })
 }
 
@@ -227,24 +229,15 @@ pub fn edit_text(spec: &'static AnySpec, edit: &Edit, names: Names) -> Text {
         Edit::Join(id) => process(if id.0 < names.nodes() { "kernel.joined" } else { "kernel.client_joined" }, *id),
         Edit::Pause(node) => process("edit.pause", *node),
         Edit::Resume(node) => process("edit.resume", *node),
-        Edit::Skew(node, ppm) => process("edit.skew", *node).with("percent", Arg::Plain(signed_percent(*ppm))),
+        Edit::Skew(node, ppm) => process("edit.skew", *node).with("percent", Arg::Plain(skew_text(*ppm))),
         Edit::Rearm(node, 0) => process("edit.timeout", *node),
         Edit::Rearm(node, after) => process("edit.rearm", *node).with("after", Arg::Time(*after)),
         Edit::Cut(from, to) => link("edit.cut", *from, *to),
         Edit::Mend(from, to) => link("edit.mend", *from, *to),
-        Edit::Partition(groups) => {
-            let name = |group: &Vec<ProcessId>| {
-                let members: Vec<String> = group.iter().map(|id| names.name(*id)).collect();
-                format!("{{{}}}", members.join(" "))
-            };
-            let groups: Vec<String> = groups.iter().map(name).collect();
-            text!("edit.partition", groups = groups.join(" "))
-        }
+        Edit::Partition(groups) => text!("edit.partition", groups = groups_text(groups, names)),
         Edit::Heal => Text::key("edit.heal"),
         Edit::Latency(latency) => value("edit.latency", latency_label(latency)),
-        Edit::LinkLatency(from, to, latency) => {
-            link("edit.link_latency", *from, *to).with("value", Arg::Plain(latency_label(latency)))
-        }
+        Edit::LinkLatency(from, to, latency) => text!("edit.link_latency", from, to, value = latency_label(latency)),
         Edit::Loss(ratio) => value("edit.loss", percent_text(*ratio)),
         Edit::Duplication(ratio) => value("edit.duplicate", percent_text(*ratio)),
         Edit::Tune(parameter, setting) => {
@@ -253,26 +246,23 @@ pub fn edit_text(spec: &'static AnySpec, edit: &Edit, names: Names) -> Text {
                 (Some(ParameterKind::Choice(choices)), Setting::Number(index)) => choices.get(*index as usize),
                 _ => None,
             };
-            let shown = chosen.map_or_else(
-                || Arg::Plain(consistory_protocol_api::notation::setting_text(setting)),
-                |choice| Arg::Word(choice.label),
-            );
+            let shown = chosen.map_or_else(|| Arg::Plain(setting_text(setting)), |choice| Arg::Word(choice.label));
             text!("edit.set", value = shown, name = Arg::Word(label))
         }
-        Edit::Message(id, act) => act_text(MESSAGE_ACTS, *act).with("message", Arg::Plain(message_name(*id))),
+        Edit::Message(id, act) => {
+            let [text, _] = act_texts(*act);
+            text.with("message", Arg::Plain(message_name(*id)))
+        }
         Edit::NextMessage { from, to, kind, act } => {
             let message = kind.map_or(Arg::Word("message.any"), |kind| kind_name(spec, kind, to.0 >= names.nodes()));
-            let text = act_text(NEXT_ACTS, *act).with("message", message);
-            text.with("from", Arg::Process(*from)).with("to", Arg::Process(*to))
+            let [_, text] = act_texts(*act);
+            text.with("message", message).with("from", Arg::Process(*from)).with("to", Arg::Process(*to))
         }
-        Edit::Invoke { client, op, .. } => {
-            let label = Arg::Text(Box::new(spec.label(op)));
-            text!("feed.invoked", client = *client, operation = label)
-        }
+        Edit::Invoke { client, op, .. } => text!("feed.invoked", client, operation = spec.label(op)),
         Edit::Answer(_) if edit.new_seed().is_some() => Text::key("kernel.reseeded"),
         Edit::Answer(choice) => process("edit.answer", choice.process),
         Edit::Crash(node, DiskOutcome::Torn(writes)) => {
-            process("edit.crash.tear_disk", *node).with("writes", Arg::Number(i64::from(*writes)))
+            text!("edit.crash.tear_disk", node, writes = i64::from(*writes))
         }
         Edit::Slow(node, 0) => process(notes::SLOW_ENDED, *node),
         Edit::Slow(node, time) => process(notes::SLOW, *node).with("time", Arg::Time(*time)),
@@ -282,9 +272,7 @@ pub fn edit_text(spec: &'static AnySpec, edit: &Edit, names: Names) -> Text {
             let key = if *by < 0 { "kernel.jumped.back" } else { "kernel.jumped" };
             process(key, *node).with("time", Arg::Time(by.unsigned_abs()))
         }
-        Edit::Flap { from, to, up, down } => {
-            link("edit.flap", *from, *to).with("up", Arg::Time(*up)).with("down", Arg::Time(*down))
-        }
+        Edit::Flap { from, to, up, down } => text!("edit.flap", from, to, up = Arg::Time(*up), down = Arg::Time(*down)),
         Edit::Reordering(ratio) => value("edit.reorder", percent_text(*ratio)),
         Edit::Calm => Text::key("edit.calm"),
         Edit::Order(order) => protocol_statement_text(spec, &order.text),
@@ -309,32 +297,16 @@ pub fn edit_text(spec: &'static AnySpec, edit: &Edit, names: Names) -> Text {
     }
 }
 
-/// The translation keys of the actions on a message, in the order of [`MessageAction`].
-const MESSAGE_ACTS: [&str; 6] =
-    ["edit.drop", "edit.hold", "edit.release", "edit.delay", "edit.deliver", "edit.duplicate_message"];
-const NEXT_ACTS: [&str; 6] = [
-    "edit.next.drop",
-    "edit.next.hold",
-    "edit.next.release",
-    "edit.next.delay",
-    "edit.next.deliver",
-    "edit.next.duplicate",
-];
-
-fn act_text(keys: [&'static str; 6], act: MessageAction) -> Text {
+/// Returns the texts of an action on a message in flight, and of the same action on the next message of a link.
+fn act_texts(act: MessageAction) -> [Text; 2] {
     match act {
-        MessageAction::Drop => Text::key(keys[0]),
-        MessageAction::Hold => Text::key(keys[1]),
-        MessageAction::Release => Text::key(keys[2]),
-        MessageAction::Delay(by) => text!(keys[3], by = duration_text(by)),
-        MessageAction::Deliver => Text::key(keys[4]),
-        MessageAction::Duplicate => Text::key(keys[5]),
+        MessageAction::Drop => ["edit.drop", "edit.next.drop"].map(Text::key),
+        MessageAction::Hold => ["edit.hold", "edit.next.hold"].map(Text::key),
+        MessageAction::Release => ["edit.release", "edit.next.release"].map(Text::key),
+        MessageAction::Delay(by) => ["edit.delay", "edit.next.delay"].map(|key| text!(key, by = duration_text(by))),
+        MessageAction::Deliver => ["edit.deliver", "edit.next.deliver"].map(Text::key),
+        MessageAction::Duplicate => ["edit.duplicate_message", "edit.next.duplicate"].map(Text::key),
     }
-}
-
-fn signed_percent(ppm: i32) -> String {
-    let sign = if ppm < 0 { "-" } else { "+" };
-    format!("{sign}{}", percent_text(ppm.unsigned_abs()))
 }
 
 /// Describes a protocol-specific statement.

@@ -1,6 +1,6 @@
 //! A run's client history, in the form that the consistency checkers and the panels use.
 
-use consistory_checks::{Call, History, Object, Recorder, Value};
+use consistory_checks::{Call, Case, History, Object, Recorder, Value};
 use consistory_kernel::{BranchId, Fault, Opaque, OperationStage, Outcome, ProcessId, StepId, Time, notes};
 use consistory_protocol_api::{ObservedTransaction, Recording};
 use consistory_scene::{OperationState, Text, text};
@@ -51,8 +51,7 @@ pub fn operation_events(timeline: &Recording, until: StepId) -> Vec<OperationEve
 /// Returns the operation events on `branch` before step `until`. An interactive transaction is one operation.
 pub(crate) fn operation_events_on(timeline: &Recording, branch: BranchId, until: StepId) -> Vec<OperationEvent> {
     let requests = request_events(timeline, branch, until);
-    let path = timeline.path_of(branch);
-    let recorded = path.iter().flat_map(|segment| segment.journal.operations_before(segment.until.min(until)));
+    let recorded = timeline.operations_on(branch, until);
     let Some(transactions) = timeline.spec.transactions(&recorded.collect::<Vec<_>>()) else { return requests };
     let event = |(index, transaction, outcome): (usize, &ObservedTransaction, _)| {
         let stage = match outcome {
@@ -85,33 +84,27 @@ pub(crate) fn request_events(timeline: &Recording, branch: BranchId, until: Step
     // For each client: its current operation, and how often it has continued as a new process.
     let mut per_client: Vec<(Option<&Opaque>, u64)> = world.process_ids().map(|_| (None, 0)).collect();
     let mut events = Vec::new();
-    for segment in timeline.path_of(branch) {
-        let end = segment.until.min(until);
-        for event in segment.journal.operations().iter().take_while(|event| event.step < end) {
-            let Some((invoked, incarnation)) = per_client.get_mut(event.client.index()) else { continue };
-            let process = u64::from(event.client.0 - nodes) + 1 + *incarnation * clients;
-            if let OperationStage::Invoked(op) = &event.stage {
-                *invoked = Some(op);
-            }
-            let Some(op) = *invoked else { continue };
-            let (stage, label) = match &event.stage {
-                OperationStage::Invoked(_) => (Stage::Invoked, timeline.spec.label(op)),
-                OperationStage::Ended(Outcome::Failed) => (Stage::Failed, timeline.spec.label(op)),
-                OperationStage::Ended(Outcome::Unknown) => (Stage::Unknown, timeline.spec.label(op)),
-                OperationStage::Ended(Outcome::Ok(reply)) => {
-                    (timeline.spec.returned(reply).map_or(Stage::Failed, Stage::Ok), timeline.spec.answered(op, reply))
-                }
-            };
-            if stage == Stage::Unknown {
-                *incarnation += 1;
-            }
-            let (key, call) = timeline.spec.call(op);
-            let step = event.step;
-            let time = event.time;
-            let client = event.client;
-            let delays = event.delays;
-            events.push(OperationEvent { step, time, client, process, key, call, label, delays, stage });
+    for event in timeline.operations_on(branch, until) {
+        let Some((invoked, incarnation)) = per_client.get_mut(event.client.index()) else { continue };
+        let process = u64::from(event.client.0 - nodes) + 1 + *incarnation * clients;
+        if let OperationStage::Invoked(op) = &event.stage {
+            *invoked = Some(op);
         }
+        let Some(op) = *invoked else { continue };
+        let (stage, label) = match &event.stage {
+            OperationStage::Invoked(_) => (Stage::Invoked, timeline.spec.label(op)),
+            OperationStage::Ended(Outcome::Failed) => (Stage::Failed, timeline.spec.label(op)),
+            OperationStage::Ended(Outcome::Unknown) => (Stage::Unknown, timeline.spec.label(op)),
+            OperationStage::Ended(Outcome::Ok(reply)) => {
+                (timeline.spec.returned(reply).map_or(Stage::Failed, Stage::Ok), timeline.spec.answered(op, reply))
+            }
+        };
+        if stage == Stage::Unknown {
+            *incarnation += 1;
+        }
+        let (key, call) = timeline.spec.call(op);
+        let consistory_kernel::OperationEvent { step, time, client, delays, .. } = *event;
+        events.push(OperationEvent { step, time, client, process, key, call, label, delays, stage });
     }
     events
 }
@@ -150,6 +143,19 @@ pub struct ObservedOperation {
     pub last_step: Option<StepId>,
     /// Its index in [`ClientHistory::history`], or `None` if it failed.
     pub place: Option<usize>,
+}
+
+impl ObservedOperation {
+    /// Creates an operation that belongs to no step, and has no place in the checkers' history.
+    pub(crate) fn new(
+        client: ProcessId,
+        label: Text,
+        state: OperationState,
+        invoked_at: Time,
+        ended_at: Option<Time>,
+    ) -> Self {
+        Self { client, label, state, invoked_at, ended_at, step: StepId::NONE, last_step: None, place: None }
+    }
 }
 
 /// The interval during which a fault was active.
@@ -237,6 +243,16 @@ fn fault_of(key: &str) -> Option<(FaultKind, bool)> {
 }
 
 impl ClientHistory {
+    /// Creates a history without faults.
+    pub(crate) fn new(operations: Vec<ObservedOperation>, history: History, object: Object, initial: Value) -> Self {
+        Self { operations, history, object, initial, faults: Vec::new() }
+    }
+
+    /// Returns what the checkers take.
+    pub(crate) fn case(&self) -> Case<'_> {
+        Case { history: &self.history, object: self.object, initial: &self.initial }
+    }
+
     /// Converts an index into [`Self::history`] to an index into [`Self::operations`].
     pub fn position(&self, checked_index: usize) -> Option<usize> {
         // Both lists have the same order, but the checkers' history omits failed operations.
@@ -274,20 +290,9 @@ impl ClientHistory {
             };
             if state == OperationState::Pending {
                 open.insert(client, operations.len());
-                let invoked_at = time;
-                let step = event.step;
-                let ended_at = None;
-                let last_step = None;
-                let place = None;
                 operations.push(ObservedOperation {
-                    client,
-                    label,
-                    state,
-                    invoked_at,
-                    ended_at,
-                    step,
-                    last_step,
-                    place,
+                    step: event.step,
+                    ..ObservedOperation::new(client, label, state, time, None)
                 });
             } else if let Some(operation) = open.remove(&client).and_then(|index| operations.get_mut(index)) {
                 let ended_at = Some(time);
@@ -299,9 +304,7 @@ impl ClientHistory {
         for (index, operation) in took_effect.enumerate() {
             operation.place = Some(index);
         }
-        let history = recorder.history();
-        let initial = object.initial();
-        Self { operations, history, object, initial, faults: spans(faults) }
+        Self { operations, history: recorder.history(), object, initial: object.initial(), faults: spans(faults) }
     }
 }
 

@@ -71,6 +71,10 @@ fn measure_world(timeline: &Recording, inspector: &'static AnyInspector, world: 
     let counters = world.counters();
     let one = |name, value: u64| Measurement { name, values: vec![number(value)] };
     let operations = operations(timeline, world);
+    let waits = operations.iter().map(|span| (span.from, span.to));
+    let unavailable = (!operations.is_empty()).then(|| milliseconds(unavailable(waits, world.time())));
+    let successful = operations.iter().filter(|span| span.ok);
+    let latencies = successful.filter_map(|span| Some(milliseconds(span.to? - span.from)));
     let mut measurements = vec![
         one("messages", counters.messages),
         one("bytes", counters.bytes),
@@ -79,8 +83,8 @@ fn measure_world(timeline: &Recording, inspector: &'static AnyInspector, world: 
         one("operations_ok", counters.operations_ok),
         one("operations_failed", counters.operations_failed),
         one("operations_unknown", counters.operations_unknown),
-        Measurement { name: "unavailable_ms", values: unavailable_ms(&operations, world.time()) },
-        Measurement { name: "latency_ms", values: latencies(&operations) },
+        Measurement { name: "unavailable_ms", values: Vec::from_iter(unavailable) },
+        Measurement { name: "latency_ms", values: latencies.collect() },
     ];
     measurements.extend(protocol_metrics(inspector, world));
     measurements
@@ -105,38 +109,22 @@ struct Span {
 fn operations(timeline: &Recording, world: &AnyWorld) -> Vec<Span> {
     let mut open: BTreeMap<(ProcessId, u32), usize> = BTreeMap::new();
     let mut spans: Vec<Span> = Vec::new();
-    for segment in timeline.path() {
-        for event in segment.journal.operations_before(segment.until.min(world.steps())) {
-            let id = (event.client, event.serial);
-            match &event.stage {
-                OperationStage::Invoked(_) => {
-                    open.insert(id, spans.len());
-                    spans.push(Span { from: event.time, to: None, ok: false });
-                }
-                OperationStage::Ended(outcome) => {
-                    if let Some(span) = open.remove(&id).and_then(|index| spans.get_mut(index)) {
-                        span.to = Some(event.time);
-                        span.ok = matches!(outcome, Outcome::Ok(_));
-                    }
+    for event in timeline.operations_on(timeline.current(), world.steps()) {
+        let id = (event.client, event.serial);
+        match &event.stage {
+            OperationStage::Invoked(_) => {
+                open.insert(id, spans.len());
+                spans.push(Span { from: event.time, to: None, ok: false });
+            }
+            OperationStage::Ended(outcome) => {
+                if let Some(span) = open.remove(&id).and_then(|index| spans.get_mut(index)) {
+                    span.to = Some(event.time);
+                    span.ok = matches!(outcome, Outcome::Ok(_));
                 }
             }
         }
     }
     spans
-}
-
-/// Returns the latencies of the successful operations, in milliseconds.
-fn latencies(operations: &[Span]) -> Vec<f64> {
-    let ended = operations.iter().filter(|span| span.ok);
-    ended.filter_map(|span| Some(milliseconds(span.to? - span.from))).collect()
-}
-
-/// Returns the unavailable time in milliseconds, or no value if there were no operations.
-fn unavailable_ms(operations: &[Span], now: Time) -> Vec<f64> {
-    if operations.is_empty() {
-        return Vec::new();
-    }
-    vec![milliseconds(unavailable(operations.iter().map(|span| (span.from, span.to)), now))]
 }
 
 /// Returns the total time during which at least one operation was overdue. `operations` yields each invocation time

@@ -24,13 +24,8 @@ pub fn of_run(run: &LiveRun) -> Option<(Sequence, bool)> {
         let record = timeline.record(event)?;
         if let Some(flight) = past.flight_ended_in(event) {
             let message = describe_message(timeline, timeline.world(), flight, event);
-            let is_chosen = || {
-                event
-                    .0
-                    .checked_sub(1)
-                    .and_then(|edit| timeline.record(StepId(edit)))
-                    .is_some_and(|edit| edit.kind == StepKind::Edit)
-            };
+            let previous = || timeline.record(StepId(event.0.checked_sub(1)?));
+            let is_chosen = || previous().is_some_and(|record| record.kind == StepKind::Edit);
             if !message.is_routine || is_chosen() {
                 sequence.add_message(&message, record.time, record.kind == StepKind::Lose);
             }

@@ -147,12 +147,9 @@ impl CausalCone {
         let process_of = |step: StepId| {
             points.binary_search_by_key(&step, |point| point.step).ok().map(|index| points[index].process)
         };
-        let mut extend = |process: ProcessId, step: StepId| {
-            if let Some(last) = self.past.get_mut(process.index()) {
-                *last = (*last).max(Some(step));
-            }
-        };
-        extend(self.process, self.step);
+        if let Some(last) = self.past.get_mut(self.process.index()) {
+            *last = Some(self.step);
+        }
         for point in points.iter().rev() {
             let boundary = self.past.get(point.process.index()).copied().flatten();
             if boundary.is_none_or(|last| point.step > last) {

@@ -3,13 +3,12 @@
 use super::changes::{Changes, Effect};
 use super::messages::{self, Action, MessageFault, Planned};
 use super::translate;
-use crate::SessionError;
 use crate::comparison::resolve_names;
 use crate::live::sandbox::{Author, Item, Plan};
 use crate::live::{LiveRun, Provenance, message_title};
 use crate::scenario::{TIME_MAX, edits, slices};
 use crate::views::feed::edit_text;
-use crate::words::args::nested;
+use crate::{SessionError, WalkthroughLine};
 use consistory_kernel::{Edit, Journal, MS, Map, Moment, Time};
 use consistory_protocol_api::{AnySetup, Recording};
 use consistory_scene::{Arg, Text, sort, text};
@@ -183,8 +182,8 @@ impl Actions {
     async fn record(&self, changes: &Changes, setup: &mut AnySetup) -> Result<Recorded, SessionError> {
         // A directive for a node that the new setup lacks is reported as a skipped action at time 0.
         let inapplicable_directives = translate::directives(&self.setup, setup).into_iter();
-        let mut skipped: Vec<Skipped> =
-            inapplicable_directives.map(|text| Skipped::new(0, Text::plain(text), missing_process_reason())).collect();
+        let mut skipped: Vec<WalkthroughLine> =
+            inapplicable_directives.map(|text| skipped_line(0, Text::plain(text), missing_process_reason())).collect();
         let mut timeline = setup.record().map_err(edits::setup_error)?;
         let mut planned_actions = self.translate_edits(changes, setup, &mut skipped).await?;
         messages::time_faults(timeline.world().clone(), &mut planned_actions).await;
@@ -195,12 +194,9 @@ impl Actions {
             if let Some(edit) = edit.clone() {
                 performed.items.push(Item { moment: timeline.world().moment(), edit, author });
             }
-            let result = match edit {
-                Some(edit) => perform(&mut timeline, edit),
-                None => Err(missing_message_reason()),
-            };
+            let result = edit.ok_or_else(missing_message_reason).and_then(|edit| perform(&mut timeline, edit));
             if let Err(reason) = result {
-                skipped.push(Skipped::new(moment.time, description, with_names(setup, &reason)));
+                skipped.push(skipped_line(moment.time, description, with_names(setup, &reason)));
             }
         }
         let is_overridden_script =
@@ -219,7 +215,7 @@ impl Actions {
         &self,
         changes: &Changes,
         new: &AnySetup,
-        skipped: &mut Vec<Skipped>,
+        skipped: &mut Vec<WalkthroughLine>,
     ) -> Result<Vec<Planned>, SessionError> {
         let old = &self.setup;
         let start = old.world(&mut Journal::disabled()).map_err(edits::setup_error)?;
@@ -240,8 +236,8 @@ impl Actions {
                 (Effect::Overridden, ..) => Err(Text::key("replay.overridden")),
                 // A fault that hit a message in the original run is aimed at the corresponding message.
                 (Effect::None, Edit::Message(_, act), Some(flight)) => {
-                    let on_message = text!("replay.on-message", action = description);
-                    description = on_message.with("message", nested(message_title(old.spec, flight)));
+                    description =
+                        text!("replay.on-message", action = description, message = message_title(old.spec, flight));
                     MessageFault::new(old, new, flight, *act).map(Action::OnMessage).ok_or_else(missing_process_reason)
                 }
                 // The message was not in flight in the original run either.
@@ -253,7 +249,7 @@ impl Actions {
             let description = with_names(old, &description);
             match action {
                 Ok(action) => planned_actions.push(Planned { moment: *moment, action, description, author: *author }),
-                Err(reason) => skipped.push(Skipped::new(moment.time, description, reason)),
+                Err(reason) => skipped.push(skipped_line(moment.time, description, reason)),
             }
         }
         Ok(planned_actions)
@@ -268,17 +264,9 @@ struct Recorded {
     skipped: Vec<Text>,
 }
 
-/// An action that no longer applies.
-struct Skipped {
-    time: Time,
-    text: Text,
-}
-
-impl Skipped {
-    fn new(time: Time, action: Text, reason: Text) -> Self {
-        let text = text!("replay.skipped", time = Arg::Time(time), action);
-        Self { time, text: text.with("reason", nested(reason)) }
-    }
+/// Says that an action no longer applies, and why.
+fn skipped_line(time: Time, action: Text, reason: Text) -> WalkthroughLine {
+    WalkthroughLine { time, text: text!("replay.skipped", time = Arg::Time(time), action, reason) }
 }
 
 /// Moves the cursor forward to `moment`. The cursor may already be past that moment, because the replay may have more
@@ -291,10 +279,7 @@ async fn advance(timeline: &mut Recording, moment: Moment) {
 
 /// Performs an action at the cursor, or returns why it does not apply.
 fn perform(timeline: &mut Recording, edit: Edit) -> Result<(), Text> {
-    let checked = timeline.world().check(&edit).map_err(|error| {
-        let valid_range_key = edits::limits(&edit);
-        edits::edit_error(error, valid_range_key).text
-    });
+    let checked = edits::check(timeline.world(), &edit).map_err(|error| error.text);
     // A skipped edit stays in the run and in its link, and may apply again under other settings.
     timeline.edit_or_skip(edit);
     checked

@@ -66,10 +66,12 @@ impl Control {
     /// Returns the controls for the key settings of a run's protocol, except for settings that have no effect in this
     /// run. If the run is a replay, each control also offers the value that the `original` run started with.
     pub fn key_settings(run: &LiveRun, original: Option<&Actions>) -> Vec<Self> {
-        let shown = declared_key_settings(run)
+        let is_shown = |setting: &&KeySetting| !setting.is_lesson_only && !is_ignored(run, setting.name);
+        declared_key_settings(run)
             .iter()
-            .filter(|setting| !setting.is_lesson_only && !is_ignored(run, setting.name));
-        shown.filter_map(|setting| Self::named(run, original, setting.name)).collect()
+            .filter(is_shown)
+            .filter_map(|setting| Self::named(run, original, setting.name))
+            .collect()
     }
 
     /// Returns the names of the settings that a run is about: those that its scenario sets, and those that a replay of the
@@ -131,15 +133,8 @@ impl Control {
         let is_assigned = is_assigned_by_an_edit(run, name, &parameter.value);
         let is_rule = rules(run).any(|rule| rule.name == name);
         let current = values.iter().position(|value| value.text == parameter.value)?;
-        Some(Self {
-            name: parameter.name,
-            label: setting.label.map_or(parameter.label, Text::key),
-            kind,
-            values,
-            current,
-            is_assigned,
-            is_rule,
-        })
+        let label = setting.label.map_or(parameter.label, Text::key);
+        Some(Self { name: parameter.name, label, kind, values, current, is_assigned, is_rule })
     }
 
     /// Returns its values as the axis of a sweep, such as `acks=0,1,all`.
@@ -268,11 +263,8 @@ pub fn suggested_values(parameter: &ParameterInfo) -> Vec<String> {
         ParameterType::Duration { min, max } => scaled(start, min, max).into(),
         ParameterType::Range { min, max } => {
             let (low, high) = start.split_once("..").unwrap_or((start, start));
-            scaled(low, min, max)
-                .iter()
-                .zip(scaled(high, min, max))
-                .map(|(low, high)| format!("{low}..{high}"))
-                .collect()
+            let ends = scaled(low, min, max).into_iter().zip(scaled(high, min, max));
+            ends.map(|(low, high)| format!("{low}..{high}")).collect()
         }
         ParameterType::Latency => [5, 10, 20, 40].map(|low| format!("{low}ms..{}ms", 2 * low)).into(),
     };

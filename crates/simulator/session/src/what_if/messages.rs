@@ -39,10 +39,7 @@ impl Action {
     pub(super) fn edit(&self, world: &AnyWorld) -> Option<Edit> {
         match self {
             Self::Edit(edit) => Some(edit.clone()),
-            Self::OnMessage(fault) => {
-                let (_, flight) = fault.closest(world)?;
-                Some(Edit::Message(flight.id, fault.act))
-            }
+            Self::OnMessage(fault) => fault.closest(world).map(|(_, flight)| Edit::Message(flight.id, fault.act)),
         }
     }
 }
@@ -242,10 +239,7 @@ fn untimed(planned: &Planned) -> Option<&MessageFault> {
 
 /// Finds the first untimed fault at or after the index `start`. Returns its index and a copy of the fault.
 fn first_untimed(plan: &[Planned], start: usize) -> Option<(usize, MessageFault)> {
-    (start..plan.len()).find_map(|index| {
-        let fault = untimed(&plan[index])?;
-        Some((index, fault.clone()))
-    })
+    (start..plan.len()).find_map(|index| Some((index, untimed(&plan[index])?.clone())))
 }
 
 /// Moves each message fault in `plan` to a moment at which its message is in flight. `world` is the start of the new

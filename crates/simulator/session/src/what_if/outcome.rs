@@ -82,14 +82,8 @@ impl Replayed {
         let is_unreached =
             |check: &Check| check.state == CheckState::NotYet && check.expectation == Expectation::Eventually;
         let unreached = self.run.checks().into_iter().filter(is_unreached).map(|check| check.name).collect();
-        WhatIfOutcome {
-            findings,
-            unreached,
-            has_all_actions: self.skipped.is_empty(),
-            notices: self.run.setting_notices(),
-            costs: costs(&self.run, &summary),
-            end,
-        }
+        let (notices, costs) = (self.run.setting_notices(), costs(&self.run, &summary));
+        WhatIfOutcome { findings, unreached, has_all_actions: self.skipped.is_empty(), notices, costs, end }
     }
 }
 

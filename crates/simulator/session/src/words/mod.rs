@@ -95,10 +95,7 @@ pub fn fill(template: &str, value: impl Fn(&str) -> Option<String>) -> String {
     while let Some((before, after)) = rest.split_once("%{") {
         filled.push_str(before);
         let Some((placeholder, after)) = after.split_once('}') else { break };
-        match value(placeholder) {
-            Some(value) => filled.push_str(&value),
-            None => filled.push_str(placeholder),
-        }
+        filled.push_str(value(placeholder).as_deref().unwrap_or(placeholder));
         rest = after;
     }
     filled.push_str(rest);

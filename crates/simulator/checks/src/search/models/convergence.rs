@@ -58,7 +58,7 @@ impl<'h> LastReads<'h> {
     /// Drops the writes of a register that cannot affect the verdict. Of those that the reads cannot tell apart, keeps
     /// one with a known outcome and one with an unknown outcome.
     fn with_few_writes(mut self) -> Self {
-        if !self.writes.iter().all(|(_, write)| new_value(&write.call).is_some()) {
+        if !self.writes.iter().all(|(_, write)| write.call.new_value().is_some()) {
             return self;
         }
         let compared = |read: &'h Operation| match &read.call {
@@ -68,7 +68,7 @@ impl<'h> LastReads<'h> {
         let compared: BTreeSet<&Value> = self.reads.iter().filter_map(|&(_, read)| compared(read)).collect();
         let mut kept = BTreeSet::new();
         self.writes.retain(|&(_, write)| {
-            let value = new_value(&write.call).filter(|value| compared.contains(value));
+            let value = write.call.new_value().filter(|value| compared.contains(value));
             kept.insert((value, write.outcome == CallOutcome::Unknown))
         });
         self
@@ -103,7 +103,7 @@ impl<'h> LastReads<'h> {
         {
             return Some(self.may_end_as_list(case.initial, state));
         }
-        if calls().all(|call| new_value(call).is_some()) {
+        if calls().all(|call| call.new_value().is_some()) {
             return Some(self.may_end_as_register(case.initial, state));
         }
         // A linearization is such an order, and real time leaves far fewer to try.
@@ -127,7 +127,7 @@ impl<'h> LastReads<'h> {
     /// Returns whether a register can end as `seen`. Any write may be the last.
     fn may_end_as_register(&self, initial: &Value, seen: &Value) -> bool {
         let is_initial = seen == initial && self.calls(true).next().is_none();
-        is_initial || self.calls(true).chain(self.calls(false)).any(|write| new_value(write) == Some(seen))
+        is_initial || self.calls(true).chain(self.calls(false)).any(|write| write.new_value() == Some(seen))
     }
 
     /// Returns whether a list can end as `seen`: it must hold each appended element once, in any order.
@@ -162,12 +162,6 @@ impl<'h> LastReads<'h> {
             until: u32::MAX,
             ..Item::new(*index, read, 0, Role::Checked)
         });
-        let items = writes.chain(reads).collect();
-        Problem { object: case.object, initial: case.initial.clone(), items, order: Order::RealTime, cells: 1 }
+        Problem::of_one_object(case, writes.chain(reads).collect(), Order::RealTime)
     }
-}
-
-/// Returns the value with which `call` replaces a register's state, if it does.
-fn new_value(call: &Call) -> Option<&Value> {
-    if let Call::Write(value) | Call::CompareAndSet(_, value) = call { Some(value) } else { None }
 }

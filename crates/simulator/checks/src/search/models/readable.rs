@@ -1,6 +1,6 @@
 //! Finds the values that a read can return in a linearizable history.
 
-use crate::search::dfs::{SearchResult, search_excluding};
+use crate::search::dfs::{SearchResult, search};
 use crate::search::problem::{Item, Order, Problem, Role};
 use crate::{Budget, CallOutcome, Case, Operation, Value};
 
@@ -13,11 +13,10 @@ pub(crate) fn readable(case: Case<'_>, index: usize, count: usize, budget: &mut 
     let others = others.filter(|(id, other)| *id != index && other.key == probe.key && !other.is_unknown_read());
     let mut items = vec![Item { role: Role::Checked, ..Item::new(index, &probe, 0, Role::Checked) }];
     items.extend(others.map(|(id, other)| Item::new(id, other, 0, Role::Checked)));
-    let problem =
-        Problem { object: case.object, initial: case.initial.clone(), items, order: Order::RealTime, cells: 1 };
+    let problem = Problem::of_one_object(case, items, Order::RealTime);
     let mut values = Vec::new();
     loop {
-        let order = match search_excluding(&problem, &values, budget) {
+        let order = match search(&problem, &values, budget) {
             SearchResult::Order(order) if values.len() < count => order,
             SearchResult::Order(_) | SearchResult::OutOfBudget => return (values, false),
             SearchResult::Unsolvable { .. } => return (values, true),

@@ -79,9 +79,8 @@ fn try_assignments(
         }
         let mut reads_from = known.clone();
         for source in &open {
-            reads_from.extend(
-                source.alternatives[number % source.alternatives.len()].iter().map(|writer| (*writer, source.reader)),
-            );
+            let writers = &source.alternatives[number % source.alternatives.len()];
+            reads_from.extend(writers.iter().map(|writer| (*writer, source.reader)));
             number /= source.alternatives.len();
         }
         match check(&reads_from, budget) {

@@ -31,10 +31,7 @@ pub(crate) fn linearizable(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
     for (id, operation) in constraining {
         by_cell[cells[&operation.key]].push(Item::new(id, operation, 0, Role::Checked));
     }
-    let problem_for = |cell: &usize| {
-        let items = std::mem::take(&mut by_cell[*cell]);
-        Problem { object: case.object, initial: case.initial.clone(), items, order: Order::RealTime, cells: 1 }
-    };
+    let problem_for = |cell: &usize| Problem::of_one_object(case, std::mem::take(&mut by_cell[*cell]), Order::RealTime);
     let mut open: Vec<Problem<'_>> = cells.values().map(problem_for).collect();
     let mut points: Vec<(u32, usize)> = Vec::new();
     let mut allowed = FIRST_ATTEMPT_STEPS;
@@ -100,14 +97,14 @@ pub(crate) fn serializable(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
     // Try real-time order first, then real-time order of the updates only. Both are much faster than an unconstrained
     // search.
     for items in [items.clone(), stale_reads_allowed.collect()] {
-        let problem = transaction_problem(case, items, Order::RealTime);
+        let problem = Problem::of_one_object(case, items, Order::RealTime);
         let allowed = FIRST_ATTEMPT_STEPS.min(budget.left / 4);
         if let SearchResult::Order(order) = budget.with_limit(allowed, |budget| solve(&problem, budget)) {
             return valid_with(&problem, &order);
         }
     }
     let any = Order::Before(Relation::new(items.len()));
-    decide(&transaction_problem(case, items, any), budget)
+    decide(&Problem::of_one_object(case, items, any), budget)
 }
 
 /// Minimises the `claimed` conflict by searching the transactions in `among`.
@@ -126,12 +123,7 @@ pub(crate) fn minimize_conflict(
         // Weaker models let transactions overlap, which a serial order cannot express.
         _ => return claimed,
     };
-    minimize_claimed(&transaction_problem(case, items, order), &claimed, budget)
-}
-
-/// Builds a problem for transactions, with all keys as one object.
-fn transaction_problem<'h>(case: Case<'h>, items: Vec<Item<'h>>, order: Order) -> Problem<'h> {
-    Problem { object: case.object, initial: case.initial.clone(), items, order, cells: 1 }
+    minimize_claimed(&Problem::of_one_object(case, items, order), &claimed, budget)
 }
 
 /// Solves `problem` and turns the result into a verdict.

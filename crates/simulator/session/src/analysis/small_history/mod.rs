@@ -7,7 +7,7 @@ use super::imported::value_text;
 use super::verdicts::{ModelVerdict, check_small_history};
 use crate::views::history::{ClientHistory, ObservedOperation};
 use consistory_checks::{Action, Call, Model, Object, Operation, Recorder, Value};
-use consistory_kernel::{ProcessId, StepId};
+use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, OperationState, Text, sort, text};
 use maud::{PreEscaped, html};
 use std::ops::Range;
@@ -222,22 +222,14 @@ impl SmallHistory {
                 let _ = recorder.mark_final(client.into());
             }
             let labels = entry.accesses.iter().map(Access::label);
-            operations.push(ObservedOperation {
-                client: ProcessId(client),
-                label: labels
-                    .reduce(|one, other| text!("history.accesses", one, other))
-                    .unwrap_or_else(|| Text::plain("")),
-                state: OperationState::Ok,
-                invoked_at: time as u64,
-                ended_at: Some(entry.times.end as u64),
-                step: StepId::NONE,
-                last_step: None,
-                place: Some(indices.len()),
-            });
+            let label = labels.reduce(|one, other| text!("history.accesses", one, other)).unwrap_or(Text::plain(""));
+            let ended_at = Some(entry.times.end as u64);
+            let operation = ObservedOperation::new(ProcessId(client), label, OperationState::Ok, time as u64, ended_at);
+            operations.push(ObservedOperation { place: Some(indices.len()), ..operation });
             indices.push(index);
         }
         let initial = if object == Object::Transactions { object.initial() } else { self.initial.clone() };
-        (ClientHistory { operations, history: recorder.history(), object, initial, faults: Vec::new() }, indices)
+        (ClientHistory::new(operations, recorder.history(), object, initial), indices)
     }
 
     /// Draws the operations above the verdicts. The bars show the verdict with the id `chosen`, or else the strongest that

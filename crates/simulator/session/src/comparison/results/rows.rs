@@ -93,15 +93,13 @@ fn undefined() -> ResultCell {
     unrated(Text::key("compare.none"))
 }
 
+fn rating(is_kept: bool, otherwise: &'static str) -> (Text, Tone) {
+    if is_kept { (Text::key("versus.result.kept"), Tone::Good) } else { (Text::key(otherwise), Tone::Bad) }
+}
+
 /// Returns the cell of a guarantee, which the run has kept so far or has given up, unless that is undecided.
 fn guarantee(value: Text, is_kept: Option<bool>) -> ResultCell {
-    let rating = is_kept.map(|is_kept| {
-        if is_kept {
-            (Text::key("versus.result.kept"), Tone::Good)
-        } else {
-            (Text::key("versus.result.given-up"), Tone::Bad)
-        }
-    });
+    let rating = is_kept.map(|is_kept| rating(is_kept, "versus.result.given-up"));
     ResultCell { rating, ..unrated(value) }
 }
 
@@ -143,13 +141,7 @@ fn linearizable(measurement: &Measurement) -> Option<ResultCell> {
 /// Of several incomparable models, names the first in the hierarchy. The table of all metrics has the others.
 fn strongest(measurement: &Measurement) -> Option<ResultCell> {
     let verdicts = verdicts(measurement)?;
-    let rating = verdicts.models.first()?.holds.map(|holds| {
-        if holds {
-            (Text::key("versus.result.kept"), Tone::Good)
-        } else {
-            (Text::key("versus.result.weakened"), Tone::Bad)
-        }
-    });
+    let rating = verdicts.models.first()?.holds.map(|holds| rating(holds, "versus.result.weakened"));
     Some(ResultCell { rating, ..unrated(verdicts.strongest.first()?.clone()) })
 }
 

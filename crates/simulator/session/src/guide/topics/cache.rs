@@ -27,40 +27,30 @@ pub(super) const TOPIC: Topic = Topic {
         ("guide.cache.behind", "guide.caveat.inline-cache"),
     ],
     trials: &[
-        Trial::new(
-            "price",
-            "guide.cache.price",
-            Check::new("guide.latency_ms", Measure::Latency, Threshold::None),
-            &[(0, "client c1 write x 1")],
-            100,
-        ),
+        Trial::new("price", "guide.cache.price", Check::new("guide.latency_ms", Measure::Latency, Threshold::None))
+            .running(100, &[(0, "client c1 write x 1")]),
         // The first read is slow to fill the cache. The second finds the old value only in the replica.
-        Trial::new(
-            "race",
-            "guide.cache.race",
-            fresh("not differs x").at(450),
+        Trial::new("race", "guide.cache.race", fresh("not differs x").at(450)).running(
+            450,
             &[
                 (0, "delay n2 -> cache Set 170ms"),
                 (0, "client c2 read x"),
                 (40, "client c1 write x 1"),
                 (260, "client c1 read x"),
             ],
-            450,
         ),
         Trial::new(
             "stampede",
             "guide.cache.stampede",
             Check::new("guide.queries", Measure::Own("queries"), Threshold::AtMost(1)).between(490, 650),
-            &[(500, "client c1 read y"), (500, "client c2 read y"), (500, "client c3 read y")],
-            650,
-        ),
+        )
+        .running(650, &[(500, "client c1 read y"), (500, "client c2 read y"), (500, "client c3 read y")]),
         Trial::new(
             "replica",
             "guide.cache.replica",
             Check::new("guide.unanswered", Measure::Unanswered, Threshold::AtMost(0)).on_key("z").at(790),
-            &[(700, "pause db"), (700, "client c2 read z"), (800, "resume db")],
-            850,
         )
+        .running(850, &[(700, "pause db"), (700, "client c2 read z"), (800, "resume db")])
         .with_settings("replica_reads=on"),
         Trial::new(
             "durable",
@@ -68,21 +58,17 @@ pub(super) const TOPIC: Topic = Topic {
             Check::new("guide.write-stored", Measure::So("stores db u 1"), Threshold::Yes)
                 .provided("outcome c1 ok")
                 .at(1_090),
-            &[(900, "client c1 write u 1"), (980, "crash cache"), (990, "restart cache")],
-            1_100,
-        ),
+        )
+        .running(1_100, &[(900, "client c1 write u 1"), (980, "crash cache"), (990, "restart cache")]),
         // The server's Update arrives after its crash, and after a read has filled the cache.
-        Trial::new(
-            "writer",
-            "guide.cache.writer",
-            fresh("not differs v"),
+        Trial::new("writer", "guide.cache.writer", fresh("not differs v")).running(
+            1_700,
             &[
                 (1_100, "delay n1 -> db Update 120ms"),
                 (1_100, "client c1 write v 1"),
                 (1_140, "crash n1"),
                 (1_140, "client c2 read v"),
             ],
-            1_700,
         ),
     ],
     conflicts: &[],

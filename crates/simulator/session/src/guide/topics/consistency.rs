@@ -31,13 +31,10 @@ pub(super) const TOPIC: Topic = Topic {
             "price",
             "guide.consistency.price",
             Check::new("guide.messages", Measure::Messages, Threshold::None),
-            &[(400, "workload c1 read=1 write=1 every=100ms")],
-            2_400,
-        ),
-        Trial::new(
-            "fresh",
-            "guide.consistency.fresh",
-            LINEARIZABLE.on_key("x").provided("idle"),
+        )
+        .running(2_400, &[(400, "workload c1 read=1 write=1 every=100ms")]),
+        Trial::new("fresh", "guide.consistency.fresh", LINEARIZABLE.on_key("x").provided("idle")).running(
+            5_500,
             &[
                 (1_200, "client c1 via n1 write x 1"),
                 PARTITION,
@@ -45,19 +42,18 @@ pub(super) const TOPIC: Topic = Topic {
                 (2_210, "client c1 via n1 write x 2"),
                 (3_800, "client c2 via n2 read x"),
             ],
-            5_500,
         ),
         Trial::new(
             "cut",
             "guide.consistency.cut",
             Check::new("guide.unanswered", Measure::Unanswered, Threshold::AtMost(0)).on_key("y").at(3_600),
-            &[PARTITION, SHORT_TIMEOUT, (3_000, "client c1 via n1 write y 1"), (3_000, "client c2 via n2 write y 2")],
+        )
+        .running(
             3_600,
+            &[PARTITION, SHORT_TIMEOUT, (3_000, "client c1 via n1 write y 1"), (3_000, "client c2 via n2 write y 2")],
         ),
-        Trial::new(
-            "durable",
-            "guide.consistency.durable",
-            LINEARIZABLE.on_key("d").provided("idle"),
+        Trial::new("durable", "guide.consistency.durable", LINEARIZABLE.on_key("d").provided("idle")).running(
+            5_500,
             &[
                 (1_200, "client c1 via n1 write d 1"),
                 PARTITION,
@@ -66,12 +62,14 @@ pub(super) const TOPIC: Topic = Topic {
                 (3_700, "crash n1 lose-disk"),
                 (3_800, "client c2 via n2 read d"),
             ],
-            5_500,
         ),
         Trial::new(
             "local",
             "guide.consistency.local",
             Check::new("guide.latency_ms", Measure::Latency, Threshold::AtMost(30_000)).on_key("w").at(1_200),
+        )
+        .running(
+            1_200,
             &[
                 (0, "latency n1 -> n1 1ms"),
                 (0, "latency c1 -> n1 1ms"),
@@ -82,13 +80,10 @@ pub(super) const TOPIC: Topic = Topic {
                 (700, "client c1 via n1 write w 1"),
                 (700, "client c2 via n2 write w 2"),
             ],
-            1_200,
         )
         .with_settings("latency=30ms..50ms"),
-        Trial::new(
-            "seat",
-            "guide.consistency.seat",
-            LINEARIZABLE.on_key("s").provided("idle"),
+        Trial::new("seat", "guide.consistency.seat", LINEARIZABLE.on_key("s").provided("idle")).running(
+            5_500,
             &[
                 (1_200, "client c1 via n1 write s 1"),
                 PARTITION,
@@ -96,7 +91,6 @@ pub(super) const TOPIC: Topic = Topic {
                 (2_210, "client c1 via n1 cas s 1 2"),
                 (3_800, "client c2 via n2 cas s 1 3"),
             ],
-            5_500,
         ),
     ],
     conflicts: &[

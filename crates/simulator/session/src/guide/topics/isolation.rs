@@ -29,6 +29,9 @@ pub(super) const TOPIC: Topic = Topic {
             "price",
             "guide.isolation.price",
             Check::new("guide.aborts", Measure::Own("aborts"), Threshold::None),
+        )
+        .running(
+            440,
             &[
                 (0, "client c1 write z 0"),
                 (20, "client c1 write u 0"),
@@ -50,12 +53,9 @@ pub(super) const TOPIC: Topic = Topic {
                 (340, "client c1 commit"),
                 (360, "client c2 commit"),
             ],
-            440,
         ),
-        Trial::new(
-            "report",
-            "guide.isolation.report",
-            NO_CYCLE.at(240),
+        Trial::new("report", "guide.isolation.report", NO_CYCLE.at(240)).running(
+            240,
             &[
                 (0, "client c1 write x 50"),
                 (20, "client c1 write y 50"),
@@ -68,12 +68,9 @@ pub(super) const TOPIC: Topic = Topic {
                 (160, "client c1 read y"),
                 (180, "client c1 commit"),
             ],
-            240,
         ),
-        Trial::new(
-            "update",
-            "guide.isolation.update",
-            NO_CYCLE.between(250, 470),
+        Trial::new("update", "guide.isolation.update", NO_CYCLE.between(250, 470)).running(
+            470,
             &[
                 (260, "client c1 write z 0"),
                 (280, "client c1 begin"),
@@ -85,12 +82,9 @@ pub(super) const TOPIC: Topic = Topic {
                 (400, "client c1 commit"),
                 (420, "client c2 commit"),
             ],
-            470,
         ),
-        Trial::new(
-            "skew",
-            "guide.isolation.skew",
-            NO_CYCLE.between(480, 720),
+        Trial::new("skew", "guide.isolation.skew", NO_CYCLE.between(480, 720)).running(
+            720,
             &[
                 (490, "client c1 write u 0"),
                 (510, "client c1 write v 0"),
@@ -103,12 +97,14 @@ pub(super) const TOPIC: Topic = Topic {
                 (650, "client c1 commit"),
                 (670, "client c2 commit"),
             ],
-            720,
         ),
         Trial::new(
             "unblocked",
             "guide.isolation.unblocked",
             Check::new("guide.write-stored", Measure::So("value w 1"), Threshold::Yes).at(820),
+        )
+        .running(
+            860,
             &[
                 (730, "client c1 write w 0"),
                 (750, "client c1 begin"),
@@ -116,7 +112,6 @@ pub(super) const TOPIC: Topic = Topic {
                 (790, "client c2 write w 1"),
                 (830, "client c1 commit"),
             ],
-            860,
         ),
     ],
     conflicts: &[],

@@ -26,20 +26,20 @@ pub(super) const TOPIC: Topic = Topic {
     ],
     caveats: &[],
     trials: &[
-        Trial::new("price", "guide.load.price", response_time(Threshold::None), &[], DURATION_MS),
-        Trial::new("slow", "guide.load.slow", QUEUE, &[(0, "speed n1 25%")], DURATION_MS),
-        Trial::new("stale", "guide.load.stale", response_time(Threshold::AtMost(200_000)), &[], DURATION_MS)
+        Trial::new("price", "guide.load.price", response_time(Threshold::None)).running(DURATION_MS, &[]),
+        Trial::new("slow", "guide.load.slow", QUEUE).running(DURATION_MS, &[(0, "speed n1 25%")]),
+        Trial::new("stale", "guide.load.stale", response_time(Threshold::AtMost(200_000)))
+            .running(DURATION_MS, &[])
             .with_settings("stale=500ms"),
         // The threshold is three times an even share among twelve servers.
         Trial::new(
             "sticky",
             "guide.load.sticky",
             Check::new("guide.affinity_permille", Measure::Own("affinity_permille"), Threshold::AtLeast(250)),
-            &[],
-            DURATION_MS,
         )
+        .running(DURATION_MS, &[])
         .with_settings("hot=4%"),
-        Trial::new("hot", "guide.load.hot", QUEUE, &[], DURATION_MS).with_settings("hot=20%"),
+        Trial::new("hot", "guide.load.hot", QUEUE).running(DURATION_MS, &[]).with_settings("hot=20%"),
     ],
     conflicts: &[],
     results: include_str!("results/load.txt"),

@@ -23,30 +23,27 @@ pub(super) const TOPIC: Topic = Topic {
     ],
     caveats: &[],
     trials: &[
-        Trial::new("price", "guide.members.price", detection_time(Threshold::None), &[(300, "crash n2")], 2_300),
-        Trial::new(
-            "quick",
-            "guide.members.quick",
-            detection_time(Threshold::AtMost(300_000)),
-            &[(3_200, "crash n2")],
-            5_000,
-        ),
-        Trial::new(
-            "jitter",
-            "guide.members.jitter",
-            false_positives(15),
-            &[(1_000, "set latency=5ms..60ms"), (2_000, "set latency=5ms..80ms"), (3_000, "set latency=5ms..100ms")],
-            5_000,
-        )
-        .with_settings("latency=5ms..45ms"),
-        Trial::new("link", "guide.members.link", false_positives(0), &[(100, "cut n1 -- n4")], 2_000),
+        Trial::new("price", "guide.members.price", detection_time(Threshold::None))
+            .running(2_300, &[(300, "crash n2")]),
+        Trial::new("quick", "guide.members.quick", detection_time(Threshold::AtMost(300_000)))
+            .running(5_000, &[(3_200, "crash n2")]),
+        Trial::new("jitter", "guide.members.jitter", false_positives(15))
+            .running(
+                5_000,
+                &[
+                    (1_000, "set latency=5ms..60ms"),
+                    (2_000, "set latency=5ms..80ms"),
+                    (3_000, "set latency=5ms..100ms"),
+                ],
+            )
+            .with_settings("latency=5ms..45ms"),
+        Trial::new("link", "guide.members.link", false_positives(0)).running(2_000, &[(100, "cut n1 -- n4")]),
         Trial::new(
             "many",
             "guide.members.many",
             Check::new("guide.message-rate", Measure::Messages, Threshold::AtMost(1_000)).at(1_000),
-            &[],
-            1_000,
         )
+        .running(1_000, &[])
         .with_settings("nodes=20"),
     ],
     conflicts: &[],

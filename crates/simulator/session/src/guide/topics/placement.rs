@@ -25,26 +25,23 @@ pub(super) const TOPIC: Topic = Topic {
             "price",
             "guide.placement.price",
             Check::new("guide.fullest", Measure::Own("fullest"), Threshold::None),
-            &[],
-            100,
-        ),
-        Trial::new("grow", "guide.placement.grow", MOVED.at(400), &[(10, "join n9")], 400),
-        Trial::new("shrink", "guide.placement.shrink", MOVED.between(400, 800), &[(410, "leave n2")], 800),
+        )
+        .running(100, &[]),
+        Trial::new("grow", "guide.placement.grow", MOVED.at(400)).running(400, &[(10, "join n9")]),
+        Trial::new("shrink", "guide.placement.shrink", MOVED.between(400, 800)).running(800, &[(410, "leave n2")]),
         Trial::new(
             "even",
             "guide.placement.even",
             Check::new("guide.spread_permille", Measure::Own("spread_permille"), Threshold::AtMost(200))
                 .provided("placed"),
-            &[],
-            100,
-        ),
+        )
+        .running(100, &[]),
         Trial::new(
             "crash",
             "guide.placement.crash",
             Check::new("guide.lost-keys", Measure::Own("lost"), Threshold::AtMost(0)).provided("placed"),
-            &[(810, "crash n3")],
-            1_400,
         )
+        .running(1_400, &[(810, "crash n3")])
         .with_replicas(2),
     ],
     conflicts: &[],

@@ -23,26 +23,21 @@ pub(super) const TOPIC: Topic = Topic {
             "price",
             "guide.storage.price",
             Check::new("guide.stored_mb", Measure::Own("stored_mb"), Threshold::None),
-            &[],
-            100,
-        ),
-        Trial::new(
-            "pair",
-            "guide.storage.pair",
-            LOST.between(2_000, 2_600),
-            &[
-                (2_100, "crash n2 lose-disk"),
-                (2_100, "crash n3 lose-disk"),
-                (2_500, "restart n2"),
-                (2_500, "restart n3"),
-            ],
-            2_600,
         )
-        .with_replicas(3),
-        Trial::new(
-            "rack",
-            "guide.storage.rack",
-            LOST.between(4_400, 4_900),
+        .running(100, &[]),
+        Trial::new("pair", "guide.storage.pair", LOST.between(2_000, 2_600))
+            .running(
+                2_600,
+                &[
+                    (2_100, "crash n2 lose-disk"),
+                    (2_100, "crash n3 lose-disk"),
+                    (2_500, "restart n2"),
+                    (2_500, "restart n3"),
+                ],
+            )
+            .with_replicas(3),
+        Trial::new("rack", "guide.storage.rack", LOST.between(4_400, 4_900)).running(
+            4_900,
             &[
                 (4_500, "crash n1 lose-disk"),
                 (4_500, "crash n4 lose-disk"),
@@ -50,15 +45,13 @@ pub(super) const TOPIC: Topic = Topic {
                 (4_500, "crash n10 lose-disk"),
                 (4_500, "crash n13 lose-disk"),
             ],
-            4_900,
         ),
         Trial::new(
             "quick",
             "guide.storage.quick",
             Check::new("guide.recovery_ms", Measure::Own("recovery_ms"), Threshold::AtMost(1_800_000)).at(2_000),
-            &[(10, "crash n5 lose-disk"), (2_000, "restart n5")],
-            2_000,
-        ),
+        )
+        .running(2_000, &[(10, "crash n5 lose-disk"), (2_000, "restart n5")]),
     ],
     conflicts: &[],
     results: include_str!("results/storage.txt"),

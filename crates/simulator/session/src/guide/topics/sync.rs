@@ -21,32 +21,24 @@ pub(super) const TOPIC: Topic = Topic {
     ],
     caveats: &[],
     trials: &[
-        Trial::new(
-            "price",
-            "guide.sync.price",
-            Check::new("guide.bytes", Measure::Bytes, Threshold::None),
-            &[WRITE, SYNC],
-            600,
-        ),
+        Trial::new("price", "guide.sync.price", Check::new("guide.bytes", Measure::Bytes, Threshold::None))
+            .running(600, &[WRITE, SYNC]),
         Trial::new(
             "thin",
             "guide.sync.thin",
             Check::new("guide.bytes", Measure::Bytes, Threshold::AtMost(2_000)).at(2_000).provided("agreed"),
-            &[WRITE, SYNC],
-            2_000,
-        ),
-        Trial::new("far", "guide.sync.far", AGREED.at(500), &[WRITE, (90, "set latency=90ms..100ms"), SYNC], 500),
+        )
+        .running(2_000, &[WRITE, SYNC]),
+        Trial::new("far", "guide.sync.far", AGREED.at(500))
+            .running(500, &[WRITE, (90, "set latency=90ms..100ms"), SYNC]),
         Trial::new(
             "conflicts",
             "guide.sync.conflicts",
             Check::new("guide.both-kept", Measure::So("stores n1 x 1 2"), Threshold::Yes),
-            &[(0, "client c1 via n1 write x 1"), (70, "client c2 via n2 write x 2"), SYNC],
-            2_000,
-        ),
-        Trial::new(
-            "wiped",
-            "guide.sync.wiped",
-            AGREED,
+        )
+        .running(2_000, &[(0, "client c1 via n1 write x 1"), (70, "client c2 via n2 write x 2"), SYNC]),
+        Trial::new("wiped", "guide.sync.wiped", AGREED).running(
+            6_000,
             &[
                 WRITE,
                 SYNC,
@@ -55,7 +47,6 @@ pub(super) const TOPIC: Topic = Topic {
                 (2_200, "timeout n1"),
                 (4_000, "timeout n2"),
             ],
-            6_000,
         ),
     ],
     conflicts: &[],

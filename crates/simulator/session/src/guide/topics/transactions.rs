@@ -28,32 +28,35 @@ pub(super) const TOPIC: Topic = Topic {
             "price",
             "guide.transactions.price",
             Check::new("guide.messages", Measure::Messages, Threshold::None),
-            &[OPEN_ACCOUNTS, (200, TRANSFER)],
-            500,
-        ),
+        )
+        .running(500, &[OPEN_ACCOUNTS, (200, TRANSFER)]),
         Trial::new(
             "isolated",
             "guide.transactions.isolated",
             Check::new("guide.serializable", Measure::Explained(Model::Serializable), Threshold::Yes),
+        )
+        .running(
+            3_400,
             &[
                 OPEN_ACCOUNTS,
                 (200, TRANSFER),
                 (205, "client c2 via tm txn read y, read x"),
                 (3_200, "client c2 via tm txn read x, read y"),
             ],
-            3_400,
         ),
         Trial::new(
             "coordinator",
             "guide.transactions.coordinator",
             Check::new("guide.decided", Measure::So("quiet"), Threshold::Yes),
-            &[OPEN_ACCOUNTS, (3_500, TRANSFER), (3_535, "crash tm")],
-            6_500,
-        ),
+        )
+        .running(6_500, &[OPEN_ACCOUNTS, (3_500, TRANSFER), (3_535, "crash tm")]),
         Trial::new(
             "cut",
             "guide.transactions.cut",
             Check::new("guide.broken", Measure::Broken, Threshold::AtMost(0)).provided("quiet"),
+        )
+        .running(
+            6_500,
             &[
                 OPEN_ACCOUNTS,
                 (1_400, TRANSFER),
@@ -63,12 +66,14 @@ pub(super) const TOPIC: Topic = Topic {
                 (3_530, "partition {tm rm1}"),
                 (4_500, "heal"),
             ],
-            6_500,
         ),
         Trial::new(
             "unlocked",
             "guide.transactions.unlocked",
             Check::new("guide.unanswered", Measure::Unanswered, Threshold::AtMost(0)).between(840, 950),
+        )
+        .running(
+            1_300,
             &[
                 OPEN_ACCOUNTS,
                 (800, TRANSFER),
@@ -76,7 +81,6 @@ pub(super) const TOPIC: Topic = Topic {
                 (850, "client c2 via tm txn read x"),
                 (960, "resume rm2"),
             ],
-            1_300,
         ),
     ],
     conflicts: &[],

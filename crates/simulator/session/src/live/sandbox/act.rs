@@ -75,7 +75,7 @@ impl LiveRun {
             let past_count = self.past_item_count(&plan);
             let mut future = Plan { items: plan.items.split_off(past_count) };
             let moment = self.timeline.world().moment();
-            self.timeline.edit(edit.clone()).map_err(|error| edits::edit_error(error, edits::limits(&edit)))?;
+            edits::apply(&mut self.timeline, edit.clone())?;
 
             // Remove the user's later actions, and then drop the script's edits that conflict with this one.
             future.items.retain(|item| item.action().is_none());

@@ -4,10 +4,11 @@ use crate::inspector;
 use crate::live::{LiveRun, describe_message, message_label};
 use crate::node_view::timers;
 use crate::scenario::TIME_MAX;
-use consistory_kernel::{AnyWorld, Edit, Fate, Flight, MessageAction, MessageId, ProcessId, WaitingTimer};
+use consistory_kernel::{AnyWorld, ArmedTimer, Edit, Fate, Flight, MessageAction, MessageId, ProcessId, WaitingTimer};
 use consistory_protocol_api::AnySpec;
 use consistory_protocol_api::scene_builder::{draw_card, draw_flight};
 use consistory_scene::{Message, Text, sort, text};
+use std::any::Any;
 
 /// The waiting messages and timers, and the ways to decide about several at once.
 #[derive(Clone, Debug, Default)]
@@ -80,39 +81,24 @@ impl LiveRun {
             add(flight.from, Some(flight.to), Choice { label, edit, flight: Some(draw_flight(spec, flight)) });
         }
         // A timeout is more interesting than a routine timer.
-        let is_timeout = |timer: &&WaitingTimer| {
-            timer
-                .index
-                .and_then(|index| world.armed_timers(timer.process).nth(index))
-                .is_none_or(|armed| armed.times_out)
-        };
+        let is_timeout = |timer: &&WaitingTimer| armed(world, timer).is_none_or(|armed| armed.times_out);
         for timer in timers.iter().filter(is_timeout).chain(timers.iter().filter(|timer| !is_timeout(timer))) {
-            add(
-                timer.process,
-                None,
-                Choice { label: timer_label(spec, world, timer), edit: fire(timer), flight: None },
-            );
+            let label = timer_label(spec, world, timer);
+            add(timer.process, None, Choice { label, edit: fire(timer), flight: None });
         }
 
         let shortcut = |label, edits| Shortcut { label, edits };
         let oldest = flights.first().map(|flight| shortcut(Text::key("hand.oldest"), vec![deliver(flight.id)]));
         let mut wait = timers.first().map(|timer| shortcut(Text::key("hand.wait"), vec![fire(timer)]));
         let next = oldest.or_else(|| wait.take());
-        let all = (flights.len() > 1).then(|| {
-            shortcut(
-                text!("hand.all", count = flights.len()),
-                flights.iter().map(|flight| deliver(flight.id)).collect(),
-            )
-        });
+        let deliveries = flights.iter().map(|flight| deliver(flight.id)).collect();
+        let all = (flights.len() > 1).then(|| shortcut(text!("hand.all", count = flights.len()), deliveries));
         let shortcuts = wait.into_iter().chain(self.broadcasts(&flights)).chain(drops(world, &flights)).collect();
         let is_first = |flight: &&&Flight| {
             flights.iter().all(|other| (other.from, other.to) != (flight.from, flight.to) || other.id >= flight.id)
         };
-        let first_messages = flights
-            .iter()
-            .filter(is_first)
-            .map(|flight| describe_message(&self.timeline, world, flight, flight.cause))
-            .collect();
+        let describe = |flight: &&Flight| describe_message(&self.timeline, world, flight, flight.cause);
+        let first_messages = flights.iter().filter(is_first).map(describe).collect();
         Choices { stacks, first_messages, next, all, shortcuts }
     }
 
@@ -141,6 +127,11 @@ fn fire(timer: &WaitingTimer) -> Edit {
     Edit::Fire(timer.process, timer.name.as_str().into())
 }
 
+/// Returns a node's timer. A client's timeouts have none.
+fn armed<'a>(world: &'a AnyWorld, timer: &WaitingTimer) -> Option<&'a ArmedTimer<dyn Any>> {
+    world.armed_timers(timer.process).nth(timer.index?)
+}
+
 /// Returns the shortcuts that drop all messages, and all those from or to each process.
 fn drops(world: &AnyWorld, flights: &[&Flight]) -> Vec<Shortcut> {
     let shortcut = |key, node: Option<ProcessId>| {
@@ -157,7 +148,7 @@ fn drops(world: &AnyWorld, flights: &[&Flight]) -> Vec<Shortcut> {
 
 /// Returns the name that users see for a timer.
 pub fn timer_label(spec: &'static AnySpec, world: &AnyWorld, timer: &WaitingTimer) -> Text {
-    let Some(armed) = timer.index.and_then(|index| world.armed_timers(timer.process).nth(index)) else {
+    let Some(armed) = armed(world, timer) else {
         return Text::key(if timer.name == WaitingTimer::RETRY { "hand.retry" } else { "hand.give_up" });
     };
     let card = draw_card(spec, world, timer.process);
@@ -166,9 +157,7 @@ pub fn timer_label(spec: &'static AnySpec, world: &AnyWorld, timer: &WaitingTime
     let declared = inspector(spec.id).and_then(|inspector| inspector.timer_name(&armed.timer));
     let shown = || {
         let mut named = timers::extract(spec.id, world, &card, &mut fields).into_iter();
-        named
-            .find(|other| (other.arc.fires_at, other.cause) == (armed.fires_at, armed.cause))
-            .map(|other| other.arc.name)
+        Some(named.find(|other| (other.arc.fires_at, other.cause) == (armed.fires_at, armed.cause))?.arc.name)
     };
     declared.or_else(shown).unwrap_or_else(|| Text::key("node-view.timer"))
 }

@@ -140,9 +140,7 @@ impl LiveRun {
     pub fn keep_arrangement(&mut self, arrangement: Arrangement) {
         self.origin.arrangement = Some(arrangement);
     }
-}
 
-impl LiveRun {
     /// Returns the captions that take the place of the generated steps at their times, in order.
     pub(crate) fn captions_among_generated(&self) -> Vec<(Time, Text)> {
         let Some(from) = self.captioning().and_then(|captioning| captioning.generated_from) else { return Vec::new() };
@@ -160,10 +158,8 @@ impl LiveRun {
     /// Returns the written steps that describe the current branch.
     fn written_steps(&self) -> Narration {
         let until = self.generated_from().unwrap_or(Time::MAX);
-        self.narration()
-            .filter(|(time, caption)| *time < until || matches!(caption, Caption::Own(_)))
-            .cloned()
-            .collect()
+        let written = self.narration().filter(|(time, caption)| *time < until || matches!(caption, Caption::Own(_)));
+        written.cloned().collect()
     }
 
     /// Simulates up to the last edit or up to `until`, whichever is later, and leaves the cursor where it was.
@@ -177,13 +173,7 @@ impl LiveRun {
         let mut plan = self.plan();
         // The timeline has tried to apply each item of the plan in order, except the dropped items.
         let mut attempts = self.timeline.attempts().into_iter();
-        plan.items.retain(|item| {
-            if item.is_dropped() {
-                return true;
-            }
-            let attempt_for_item = attempts.next();
-            attempt_for_item.is_some_and(|attempt| !attempt.is_skipped)
-        });
+        plan.items.retain(|item| item.is_dropped() || attempts.next().is_some_and(|attempt| !attempt.is_skipped));
         // Switch the run to the shortened plan.
         self.follow(plan, self.timeline.moment());
         self.seek(cursor);

@@ -42,7 +42,7 @@ impl LiveRun {
     pub fn last_action_start(&self) -> Option<StepId> {
         let plan = self.plan();
         let action = plan.items.iter().rfind(|item| !item.is_dropped())?.action()?;
-        let mut attempted = plan.items.iter().filter(|item| !item.is_dropped()).zip(self.timeline.attempts());
+        let mut attempted = plan.active().zip(self.timeline.attempts());
         attempted.find(|(item, _)| item.action() == Some(action)).map(|(_, attempt)| attempt.step)
     }
 

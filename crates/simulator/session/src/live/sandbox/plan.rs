@@ -166,13 +166,10 @@ impl LiveRun {
             let has_attempts_left = active_count < attempts.len();
             // A dropped item was never attempted, so its time decides whether it precedes the cursor.
             let is_dropped_in_past = item.is_dropped() && item.moment.time < world.time();
-            let is_past = has_attempts_left || is_dropped_in_past;
-            if !is_past {
+            if !has_attempts_left && !is_dropped_in_past {
                 return index;
             }
-            if !item.is_dropped() {
-                active_count += 1;
-            }
+            active_count += usize::from(!item.is_dropped());
         }
         plan.items.len()
     }

@@ -83,9 +83,7 @@ impl LiveRun {
         self.follow(plan, self.timeline.moment());
         Ok(())
     }
-}
 
-impl LiveRun {
     /// Makes the run follow a plan, and moves the cursor to `cursor`. The run stays on the current branch if what has
     /// been simulated agrees with the plan. Otherwise it gets a new branch.
     pub(super) fn follow(&mut self, plan: Plan, cursor: Moment) {
@@ -101,10 +99,8 @@ impl LiveRun {
         // After those edits, the branch can depart from the plan in two ways. It may have attempted an edit that is not
         // the next planned edit. Or it may have been simulated beyond the moment of the next planned edit.
         let unplanned_at = attempts.get(agreeing_count).map(|attempt| attempt.moment);
-        let missed_at = edits
-            .get(agreeing_count)
-            .map(|(moment, _)| *moment)
-            .filter(|moment| *moment < self.timeline.tip().moment());
+        let planned_at = edits.get(agreeing_count).map(|(moment, _)| *moment);
+        let missed_at = planned_at.filter(|moment| *moment < self.timeline.tip().moment());
         if let Some(departure) = unplanned_at.into_iter().chain(missed_at).min() {
             // Branch off just before the time of the departure, or at the start if that time is zero.
             match departure.time.checked_sub(1) {

@@ -3,7 +3,7 @@
 use crate::api::{EditCommand, Session};
 use crate::live::LiveRun;
 use crate::views::feed::protocol_statement_text;
-use consistory_kernel::{Edit, OperationStage, ProcessId, ProcessStatus, Set};
+use consistory_kernel::{Edit, OperationStage, ProcessId, ProcessStatus, Set, StepId};
 use consistory_scene::{Card, Emphasis, Status, Text, sort, text};
 
 /// The value in the examples of operations on sets and texts, and those that follow it.
@@ -50,8 +50,7 @@ impl LiveRun {
             Edit::Invoke { op, .. } => Some(spec.op_text(&op)),
             _ => None,
         });
-        let path = self.timeline.path();
-        let events = path.iter().flat_map(|segment| segment.journal.operations_before(segment.until)).rev();
+        let events = self.timeline.operations_on(self.timeline.current(), StepId::NONE).rev();
         let invoked = events.take(RECENT_MAX).filter_map(|event| match &event.stage {
             OperationStage::Invoked(op) => Some(spec.op_text(op)),
             OperationStage::Ended(_) => None,
@@ -63,11 +62,8 @@ impl LiveRun {
             world.process_ids().any(|id| world.client(id).is_some_and(|client| client.workload.is_some()));
         let stride = if has_workload { 100 } else { 1 };
         let mut items = ITEMS.iter().map(|item| example.replace(ITEMS[0], item));
-        Some(
-            with_new_number(example, &used, stride)
-                .or_else(|| items.find(|operation| !used.contains(operation)))
-                .unwrap_or_else(|| example.to_owned()),
-        )
+        let unused = with_new_number(example, &used, stride).or_else(|| items.find(|item| !used.contains(item)));
+        Some(unused.unwrap_or_else(|| example.to_owned()))
     }
 
     /// Proposes a partition that puts the leader into a minority, and returns the minority and the majority. If there

@@ -22,7 +22,6 @@ const COMMAND: [&str; 1] = ["test_command"];
 /// The benchmark that audits the page with Lighthouse.
 const LIGHTHOUSE: [&str; 1] = ["lighthouse"];
 
-/// The benchmarks to run.
 #[derive(Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each group is selected independently")]
 struct Selection<'a> {
@@ -46,8 +45,7 @@ pub(crate) fn run(name: Option<&str>, is_unsplit: bool) -> Result<()> {
     };
     let selection = select(name.unwrap_or_default(), &core.lines().collect::<Vec<_>>(), &page)?;
     if selection.has_core {
-        let results = progress::step("benchmark the core", || run_native(name))?;
-        print!("{results}");
+        print!("{}", progress::step("benchmark the core", || run_native(name))?);
     }
     if selection.has_command {
         let mut command = process::cargo(["bench", "--package=consistory-cli", "--bench=command"]);
@@ -117,15 +115,8 @@ fn run_native(name: Option<&str>) -> Result<String> {
 /// Runs the wasm benchmark in the `page` profile, so that it measures the speed of the shipped page.
 fn run_wasm() -> Result<()> {
     let mut command = steps::wasm_test_command()?;
-    command.args([
-        "--profile=page",
-        "--package=consistory-lab",
-        "--test=bench",
-        "--",
-        "--include-ignored",
-        "--nocapture",
-    ]);
-    process::run(&mut command)
+    command.args(["--profile=page", "--package=consistory-lab", "--test=bench"]);
+    process::run(command.args(["--", "--include-ignored", "--nocapture"]))
 }
 
 fn run_in_browsers(names: &[&str], page: &Path) -> Result<()> {
@@ -133,15 +124,8 @@ fn run_in_browsers(names: &[&str], page: &Path) -> Result<()> {
     // concurrent benchmarks disturb each other.
     let mut command = browsers::suite(page)?;
     browsers::add_engines(&mut command)?;
-    command.env("CONSISTORY_BENCH", "1").args([
-        "--test=bench",
-        "--",
-        "--ignored",
-        "--nocapture",
-        "--test-threads=1",
-        "--exact",
-    ]);
-    process::run(command.args(names))
+    command.env("CONSISTORY_BENCH", "1").arg("--test=bench");
+    process::run(command.args(["--", "--ignored", "--nocapture", "--test-threads=1", "--exact"]).args(names))
 }
 
 /// Formats `{"NAME":{"value","unit"}}` as lines of name, value and unit, sorted by name.

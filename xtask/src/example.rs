@@ -3,12 +3,11 @@
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Result, ensure};
 
 use crate::tools::browsers::{self, Chromium};
 use crate::{native_tests, page, process, repository, tidy, totals};
 
-/// The folder of the example.
 pub(crate) const FOLDER: &str = "examples/mutex";
 
 /// Some browser tests need a page that was built from the example. Their names start with this prefix.
@@ -54,12 +53,9 @@ fn copy(to: &Path) -> Result<()> {
     let from = root.join(FOLDER);
     // The README is left out, because it describes the example's place in this workspace.
     for path in tidy::paths_below(&from)?.iter().filter(|path| *path != "README.md") {
-        let file = to.join(path);
-        let parent = file.parent().unwrap_or(to);
-        fs::create_dir_all(parent).with_context(|| format!("could not create {}", parent.display()))?;
         let text = repository::read_text(&from.join(path))?;
         let text = if path == "Cargo.toml" { standalone_manifest(&text, root) } else { text };
-        repository::write(&file, text.as_bytes())?;
+        repository::write(&to.join(path), text.as_bytes())?;
     }
     // The copy gets the workspace's tested versions of the dependencies, and its formatting rules.
     for name in ["Cargo.lock", "rustfmt.toml"] {

@@ -17,7 +17,6 @@ mod progress;
 #[cfg(feature = "release")]
 mod release;
 mod serve;
-mod soak;
 mod tidy;
 mod tools;
 mod totals;
@@ -31,7 +30,7 @@ use std::process::ExitCode;
 use anyhow::Result;
 use clap::Parser;
 
-use arguments::Command;
+use arguments::{Command, Forwarded};
 use native_tests::Checkout;
 
 use consistory_site::{repository, server};
@@ -66,7 +65,9 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         Command::Postgres(forwarded) => databases::postgres(&forwarded.arguments),
         Command::Mysql(forwarded) => databases::mysql(&forwarded.arguments),
         Command::Etcd => databases::etcd(),
-        Command::Soak(forwarded) => soak::run(&forwarded.arguments),
+        Command::Soak(Forwarded { arguments }) => {
+            process::run(process::cargo(["run", "--release", "--package=consistory-cli", "--", "soak"]).args(arguments))
+        }
         Command::NewProtocol { name, family } => new_protocol::run(&name, &family),
     })
 }

@@ -6,21 +6,14 @@ use anyhow::Result;
 
 use crate::{process, repository, workspace};
 
-/// The version of every package.
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// Writes every package to `target/package`, without building it.
 pub(crate) fn create() -> Result<()> {
     // Offline, cargo can resolve only crates that have been fetched.
     process::run(&mut process::cargo(["fetch"]))?;
-    process::run(&mut process::cargo([
-        "package",
-        "--workspace",
-        "--no-verify",
-        "--offline",
-        "--allow-dirty",
-        "--quiet",
-    ]))
+    let mut package = process::cargo(["package", "--workspace"]);
+    process::run(package.args(["--no-verify", "--offline", "--allow-dirty", "--quiet"]))
 }
 
 /// Installs the command from the packages alone, as from a registry, and runs it.
@@ -37,9 +30,7 @@ pub(crate) fn test_installation() -> Result<()> {
         process::run(Command::new("tar").arg("-xzf").arg(archive).current_dir(&folder))?;
         patches.extend([name, " = { path = \"", name, "-", VERSION, "\" }\n"]);
     }
-    let configuration = folder.join(".cargo");
-    repository::empty(&configuration)?;
-    repository::write(&configuration.join("config.toml"), patches.as_bytes())?;
+    repository::write(&folder.join(".cargo/config.toml"), patches.as_bytes())?;
     let mut install = process::cargo(["install", "--debug", "--offline", "--root=.", "--path"]);
     install.arg(format!("consistory-cli-{VERSION}")).arg("--target-dir").arg(target.join("installed"));
     process::run(install.current_dir(&folder))?;

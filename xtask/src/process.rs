@@ -3,9 +3,9 @@
 use std::ffi::OsStr;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output, Stdio};
+use std::process::{Command, ExitStatus, Output, Stdio};
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 use crate::repository;
@@ -32,8 +32,7 @@ pub(crate) fn release_task<'a>(arguments: impl IntoIterator<Item = &'a str>) -> 
 /// Runs the command with inherited output. Fails if it exits unsuccessfully.
 pub(crate) fn run(command: &mut Command) -> Result<()> {
     let status = command.stdin(Stdio::null()).status().with_context(|| spawn_error(command))?;
-    ensure!(status.success(), "`{}` failed with {status}", describe(command));
-    Ok(())
+    check_status(command, status)
 }
 
 /// Like [`run`], but also passes each line of standard output to `read`.
@@ -47,7 +46,10 @@ pub(crate) fn run_and_read(command: &mut Command, mut read: impl FnMut(&str)) ->
         println!("{line}");
         read(&line);
     }
-    let status = child.wait()?;
+    check_status(command, child.wait()?)
+}
+
+fn check_status(command: &Command, status: ExitStatus) -> Result<()> {
     ensure!(status.success(), "`{}` failed with {status}", describe(command));
     Ok(())
 }
@@ -72,9 +74,7 @@ fn program_in(line: &str) -> Option<PathBuf> {
 pub(crate) fn capture(command: &mut Command) -> Result<String> {
     let output =
         command.stdin(Stdio::null()).stderr(Stdio::inherit()).output().with_context(|| spawn_error(command))?;
-    if !output.status.success() {
-        bail!("`{}` failed with {}", describe(command), output.status);
-    }
+    check_status(command, output.status)?;
     String::from_utf8(output.stdout).with_context(|| format!("`{}` printed invalid UTF-8", describe(command)))
 }
 

@@ -26,7 +26,6 @@ pub(crate) fn step<T>(title: &str, action: impl FnOnce() -> Result<T>) -> Result
     outcome
 }
 
-/// Prints an informational message.
 pub(crate) fn note(text: &str) {
     println!("    {text}");
 }

@@ -48,9 +48,7 @@ pub(crate) fn on_free_port<T>(port: u16, listen: impl Fn(u16) -> std::io::Result
         match listen(candidate) {
             Ok(server) => return Ok(server),
             Err(error) if error.kind() == std::io::ErrorKind::AddrInUse => {}
-            Err(error) => {
-                bail!("could not listen on port {candidate}: {error}; choose another with --port")
-            }
+            Err(error) => bail!("could not listen on port {candidate}: {error}; choose another with --port"),
         }
     }
     bail!("all {PORT_ATTEMPTS} ports starting at {port} are in use; choose another with --port")

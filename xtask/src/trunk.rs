@@ -5,14 +5,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result};
 
-use crate::{page, process, repository, tools};
-
-/// Installs Trunk and what it needs for a development build.
-fn ensure_tools() -> Result<()> {
-    tools::ensure_wasm_target()?;
-    tools::TRUNK.ensure()?;
-    tools::WASM_BINDGEN.ensure()
-}
+use crate::{page, process, tools};
 
 /// Builds the page into `dist`. Without options, it is unoptimised.
 pub(crate) fn build(dist: &Path, options: &[&str]) -> Result<()> {
@@ -29,13 +22,14 @@ pub(crate) fn serve(port: u16, omitted_chunks: &[String]) -> Result<()> {
 }
 
 fn trunk(subcommand: &str) -> Result<Command> {
-    ensure_tools()?;
+    tools::ensure_wasm_target()?;
+    let mut command = tools::TRUNK.command()?;
+    tools::WASM_BINDGEN.ensure()?;
     // Trunk downloads wasm-bindgen only if it does not find the right version on the PATH.
     let inherited = std::env::var_os("PATH").unwrap_or_default();
     let folders = tools::WASM_BINDGEN.bin_dirs().into_iter().chain(std::env::split_paths(&inherited));
     let path = std::env::join_paths(folders).context("the path of the tools folder contains a path separator")?;
-    let mut command = Command::new(tools::TRUNK.program("trunk"));
-    command.args(["--skip-version-check", subcommand]).env("PATH", path).current_dir(repository::root());
+    command.args(["--skip-version-check", subcommand]).env("PATH", path);
     // Trunk rejects the usual `NO_COLOR=1`: it accepts only `true` and `false`.
     if std::env::var_os("NO_COLOR").is_some_and(|value| !value.is_empty()) {
         command.env("NO_COLOR", "true");

@@ -11,7 +11,6 @@ pub(crate) const FAMILIES_FOLDER: &str = "crates/protocols";
 pub(crate) const FAMILIES: [&str; 8] =
     ["compute", "consensus", "convergence", "membership", "ordering", "partitioning", "replication", "transactions"];
 
-/// One package of the workspace.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Package {
     pub(crate) name: String,

@@ -10,11 +10,10 @@ mod tests;
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::repository::{self, read_text, root};
+use crate::repository::{self, read_text, root, write};
 use crate::server::Site;
 use crate::tidy::paths_below;
 use crate::tools::{LYCHEE, MDBOOK};
@@ -55,20 +54,20 @@ pub(crate) fn check() -> Result<()> {
 
 /// Adds the manual to a site. If the site already has static pages about the protocols, the manual links to them.
 pub(crate) fn build(site: &Path) -> Result<()> {
-    MDBOOK.ensure()?;
+    let mut mdbook = MDBOOK.command()?;
     let book = root().join("target/manual-source");
     repository::empty(&book)?;
     copy_folder(&root().join("xtask/manual"), &book)?;
     copy_documents(root(), &book.join("src"))?;
     let manual = site.join(FOLDER);
-    process::run(Command::new(MDBOOK.program("mdbook")).arg("build").arg(&book).arg("--dest-dir").arg(&manual))?;
+    process::run(mdbook.arg("build").arg(&book).arg("--dest-dir").arg(&manual))?;
 
     let links = Links { repository: root(), site };
     for page in paths_below(&manual)?.iter().filter(|path| has_extension(path, "html")) {
         let file = manual.join(page);
         let html = links.relocate(page, &read_text(&file)?)?;
         let html = scripts::move_to_files(&manual, page, &html)?;
-        repository::write(&file, html.as_bytes())?;
+        write(&file, html.as_bytes())?;
     }
     Ok(())
 }
@@ -79,8 +78,7 @@ pub(crate) fn check_links(site: &Path) -> Result<()> {
         progress::skipped("the links of the manual", "install lychee, or micromamba, which fetches it");
         return Ok(());
     }
-    LYCHEE.ensure()?;
-    let mut lychee = Command::new(LYCHEE.program("lychee"));
+    let mut lychee = LYCHEE.command()?;
     lychee.args(["--offline", "--include-fragments", "--no-progress", "**/*.html"]);
     process::run(lychee.current_dir(site.join(FOLDER)))
 }
@@ -165,12 +163,4 @@ fn copy_folder(from: &Path, to: &Path) -> Result<()> {
 
 fn copy(from: &Path, to: &Path) -> Result<()> {
     write(to, &fs::read(from).with_context(|| format!("could not read {}", from.display()))?)
-}
-
-/// Writes a file, and creates its folder if necessary.
-fn write(file: &Path, bytes: &[u8]) -> Result<()> {
-    if let Some(folder) = file.parent() {
-        fs::create_dir_all(folder).with_context(|| format!("could not create {}", folder.display()))?;
-    }
-    repository::write(file, bytes)
 }

@@ -14,11 +14,11 @@ use anyhow::{Context, Result, ensure};
 
 use crate::process;
 use crate::repository;
+use crate::repository::{read_text, write};
 use crate::tidy;
 use crate::workspace::FAMILIES_FOLDER;
 use names::Name;
 
-/// The folder of the template.
 const TEMPLATE: &str = "crates/protocols/template";
 /// The list of protocols.
 const LIST: &str = "crates/protocols/src/protocol_list.rs";
@@ -47,26 +47,23 @@ fn create(root: &Path, name: &str, family: &str) -> Result<PathBuf> {
     let name = Name::parse(name)?;
     let sources = root.join(FAMILIES_FOLDER).join(family).join("src");
     let registry = root.join(LIST);
-    let registry_text = read(&registry)?;
+    let registry_text = read_text(&registry)?;
     let mut families: Vec<_> = registry_text.lines().flat_map(families).collect();
     families.sort_unstable();
     ensure!(families.contains(&family), "unknown family `{family}`; choose one of {}", families.join(", "));
     let registered = register(&registry_text, &name, family)
         .with_context(|| format!("could not find the list of protocols in {}", registry.display()))?;
     let family_module = sources.join("lib.rs");
-    let declared = declare(&read(&family_module)?, &name)
+    let declared = declare(&read_text(&family_module)?, &name)
         .with_context(|| format!("could not find the modules in {}", family_module.display()))?;
     let template = read_template(root)?;
     name.ensure_unused(root, &template)?;
     let folder = sources.join(name.module());
     for (path, text) in template {
-        let file = folder.join(path);
-        let parent = file.parent().unwrap_or(&folder);
-        std::fs::create_dir_all(parent).with_context(|| format!("could not create {}", parent.display()))?;
-        write(&file, &name.substitute(&text))?;
+        write(&folder.join(path), name.substitute(&text).as_bytes())?;
     }
-    write(&registry, &registered)?;
-    write(&family_module, &declared)?;
+    write(&registry, registered.as_bytes())?;
+    write(&family_module, declared.as_bytes())?;
     // Sorts the new module declaration into place.
     process::run(Command::new("rustfmt").args(["--edition", "2024"]).arg(&family_module))?;
     Ok(folder)
@@ -77,7 +74,7 @@ fn read_template(root: &Path) -> Result<Vec<(String, String)>> {
     let folder = root.join(TEMPLATE);
     let paths = tidy::paths_below(&folder)?;
     ensure!(!paths.is_empty(), "{} is empty", folder.display());
-    paths.into_iter().map(|path| Ok((path.clone(), read(&folder.join(path))?))).collect()
+    paths.into_iter().map(|path| Ok((path.clone(), read_text(&folder.join(path))?))).collect()
 }
 
 /// Returns the families that a line names if it opens a group: `"title" for consensus replication {`.
@@ -99,12 +96,4 @@ fn register(list: &str, name: &Name, family: &str) -> Option<String> {
 fn declare(family: &str, name: &Name) -> Option<String> {
     let (before, after) = family.rsplit_once("\npub mod ")?;
     Some(format!("{before}\npub mod {};\npub mod {after}", name.module()))
-}
-
-fn read(file: &Path) -> Result<String> {
-    std::fs::read_to_string(file).with_context(|| format!("could not read {}", file.display()))
-}
-
-fn write(file: &Path, text: &str) -> Result<()> {
-    std::fs::write(file, text).with_context(|| format!("could not write {}", file.display()))
 }

@@ -5,6 +5,7 @@ use std::path::Path;
 use anyhow::{Result, bail, ensure};
 
 use super::{FAMILIES_FOLDER, TEMPLATE};
+use crate::repository::read_text;
 use crate::tidy;
 
 /// The placeholder name that the template uses.
@@ -86,7 +87,7 @@ impl Name {
         }
         let paths = tidy::paths_below(root)?;
         for path in paths.iter().filter(|path| !path.starts_with(TEMPLATE)).filter(|path| path.ends_with("words.yml")) {
-            let text = super::read(&root.join(path))?;
+            let text = read_text(&root.join(path))?;
             let prefix = format!("{}.", self.id());
             ensure!(
                 !text.lines().any(|line| line.starts_with(&prefix)),

@@ -21,9 +21,8 @@ pub(crate) fn install_packages() -> Result<PathBuf> {
     let lock = read_text(&root().join("package-lock.json"))?;
     let installed = root().join("node_modules/.installed");
     if read_text(&installed).ok().as_ref() != Some(&lock) {
-        process::run(
-            Command::new(&npm).args(["ci", "--no-audit", "--no-fund", "--ignore-scripts"]).current_dir(root()),
-        )?;
+        let arguments = ["ci", "--no-audit", "--no-fund", "--ignore-scripts"];
+        process::run(Command::new(&npm).args(arguments).current_dir(root()))?;
         write(&installed, lock.as_bytes())?;
     }
     Ok(npm)
@@ -32,17 +31,9 @@ pub(crate) fn install_packages() -> Result<PathBuf> {
 /// Returns the bundled script.
 pub(crate) fn bundle() -> Result<String> {
     install_packages()?;
-    ESBUILD.ensure()?;
-    let mut esbuild = Command::new(ESBUILD.program("esbuild"));
-    esbuild.args([
-        "src/code/scripts/main.js",
-        "--bundle",
-        "--minify",
-        "--loader:.wasm=binary",
-        "--log-level=warning",
-        ESBUILD_TARGET,
-    ]);
-    Ok(process::capture(esbuild.current_dir(root()))? + &licences()?)
+    let mut esbuild = ESBUILD.command()?;
+    esbuild.args(["src/code/scripts/main.js", "--bundle", "--minify", "--loader:.wasm=binary"]);
+    Ok(process::capture(esbuild.args(["--log-level=warning", ESBUILD_TARGET]))? + &licences()?)
 }
 
 /// Writes the [`bundle`] into a folder, and its name into the `index.html` there.

@@ -28,7 +28,6 @@ pub(crate) struct HtmlTemplate {
 }
 
 impl HtmlTemplate {
-    /// Reads `Trunk.toml`.
     pub(crate) fn read() -> Result<Self> {
         let path = repository::root().join("Trunk.toml");
         Self::parse(&read_text(&path)?).with_context(|| format!("could not parse {}", path.display()))

@@ -91,7 +91,6 @@ fn bind(compiled: &Path) -> Result<(String, Vec<u8>)> {
     Ok((repository::read_text(&script_file)?, read(&wasm_file)?))
 }
 
-/// Reads a wasm file.
 pub(crate) fn read(wasm: &Path) -> Result<Vec<u8>> {
     std::fs::read(wasm).with_context(|| format!("could not read {}", wasm.display()))
 }

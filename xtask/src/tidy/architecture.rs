@@ -2,23 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use super::{IGNORED_FOLDERS, TEXT_EXTENSIONS, Violation, extension, numbered};
+use super::{IGNORED_FOLDERS, TEXT_EXTENSIONS, Violation, check_each_line, extension};
 
 pub(super) const PATH: &str = "ARCHITECTURE.md";
 
 /// Checks the document against the repository's file paths.
 pub(super) fn check(text: &str, paths: &BTreeSet<String>) -> Vec<Violation> {
-    let mut violations = Vec::new();
-    for (number, line) in numbered(text) {
+    check_each_line(PATH, text, |line| {
         // Every second segment is between backticks.
-        for name in line.split('`').skip(1).step_by(2) {
-            if looks_like_a_path(name, paths) && !exists(name, paths) {
-                let message = format!("`{name}` does not exist");
-                violations.push(Violation::new(PATH, number, message));
-            }
-        }
-    }
-    violations
+        let names = line.split('`').skip(1).step_by(2).filter(|name| looks_like_a_path(name, paths));
+        names.filter(|name| !exists(name, paths)).map(|name| format!("`{name}` does not exist"))
+    })
 }
 
 /// Returns whether `name` ends with a slash, has a known file extension, or starts with a top-level folder.

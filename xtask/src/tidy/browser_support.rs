@@ -5,7 +5,7 @@
 //! top-level `@supports` block is written for newer browsers only, so it may use them.
 
 use super::colours::without_comments;
-use super::{Violation, numbered};
+use super::{Violation, check_each_line};
 
 const FOLDER: &str = "styles/";
 const UNSUPPORTED: [(&str, &str); 7] = [
@@ -23,19 +23,12 @@ pub(super) fn check(path: &str, text: &str) -> Vec<Violation> {
     if !path.starts_with(FOLDER) {
         return Vec::new();
     }
-    let searched = without_comments(text);
     let mut is_guarded = false;
-    let unguarded = numbered(&searched).filter(|(_, line)| {
+    check_each_line(path, &without_comments(text), |line| {
         is_guarded = line.starts_with("@supports (") || is_guarded && !line.starts_with('}');
-        !is_guarded
-    });
-    let found = unguarded.flat_map(|(number, line)| {
-        let unsupported = UNSUPPORTED.iter().filter(|(feature, _)| line.contains(feature));
-        unsupported.map(move |(feature, browsers)| {
-            (number, format!("{feature} is missing from the oldest supported browsers: {browsers}"))
-        })
-    });
-    found.map(|(number, message)| Violation::new(path, number, message)).collect()
+        let found = UNSUPPORTED.iter().filter(move |(feature, _)| !is_guarded && line.contains(feature));
+        found.map(|(feature, browsers)| format!("{feature} is missing from the oldest supported browsers: {browsers}"))
+    })
 }
 
 #[cfg(test)]

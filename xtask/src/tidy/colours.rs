@@ -1,6 +1,6 @@
 //! Checks that the page has no colour literals outside `styles/tokens.css`.
 
-use super::{Violation, extension, lexer, numbered};
+use super::{Violation, check_each_line, extension, lexer};
 
 const TOKENS: &str = "styles/tokens.css";
 const FOLDERS: [&str; 2] = ["src/", "styles/"];
@@ -13,14 +13,8 @@ pub(super) fn check(path: &str, text: &str) -> Vec<Violation> {
         return Vec::new();
     }
     let searched = if extension(path) == "rs" { lexer::classify(text).strings } else { without_comments(text) };
-    let mut violations = Vec::new();
-    for (number, line) in numbered(&searched) {
-        if let Some(colour) = first_colour(line) {
-            let message = format!("colour literal {colour}: define a custom property in {TOKENS}");
-            violations.push(Violation::new(path, number, message));
-        }
-    }
-    violations
+    let message = |colour| format!("colour literal {colour}: define a custom property in {TOKENS}");
+    check_each_line(path, &searched, |line| first_colour(line).map(message))
 }
 
 fn first_colour(line: &str) -> Option<&str> {

@@ -1,12 +1,9 @@
 //! Checks that each crate says whether it is a library, and that a library's documentation has an example.
 
-use super::Violation;
+use super::{Violation, WHOLE_FILE};
 
 const LIBRARY_MARKER: &str = "//! **Library";
 const DETAIL_MARKER: &str = "//! **Implementation detail";
-
-/// The line number of a violation that concerns the whole file.
-const WHOLE_FILE: usize = 0;
 
 pub(super) fn check(path: &str, text: &str) -> Option<Violation> {
     let is_crate_root = path.starts_with("crates/") && path.ends_with("/src/lib.rs");

@@ -71,13 +71,7 @@ fn without_comment(line: &str) -> &str {
 }
 
 fn brackets(code: &str) -> i32 {
-    code.chars()
-        .map(|ch| match ch {
-            '[' => 1,
-            ']' => -1,
-            _ => 0,
-        })
-        .sum()
+    code.chars().map(|ch| i32::from(ch == '[') - i32::from(ch == ']')).sum()
 }
 
 #[cfg(test)]

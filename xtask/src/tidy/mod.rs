@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, ensure};
 
 use crate::repository;
 use crate::workspace;
@@ -29,11 +29,14 @@ const TEXT_EXTENSIONS: [&str; 7] = ["rs", "css", "js", "html", "toml", "scn", "y
 /// Comment markers for unfinished work.
 const TODO_MARKERS: [&str; 2] = ["TODO", "FIXME"];
 
+/// The line number of a violation that concerns the whole file.
+const WHOLE_FILE: usize = 0;
+
 /// A broken rule and its location.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Violation {
     path: String,
-    /// The 1-based line number, or 0 if the violation applies to the whole file.
+    /// The 1-based line number, or [`WHOLE_FILE`].
     line: usize,
     message: String,
 }
@@ -47,7 +50,7 @@ impl Violation {
 impl fmt::Display for Violation {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.line {
-            0 => write!(out, "{}: {}", self.path, self.message),
+            WHOLE_FILE => write!(out, "{}: {}", self.path, self.message),
             line => write!(out, "{}:{line}: {}", self.path, self.message),
         }
     }
@@ -65,10 +68,7 @@ pub(crate) fn run() -> Result<()> {
         keys.extend(translation_keys::defined(&words));
     }
     let mut example_files = Vec::new();
-    for path in &paths {
-        if !is_text(path) {
-            continue;
-        }
+    for path in paths.iter().filter(|path| TEXT_EXTENSIONS.contains(&extension(path))) {
         // Skips a file that was deleted after it was listed, or that is not UTF-8.
         if let Ok(text) = std::fs::read_to_string(root.join(path)) {
             violations.extend(check_text(path, &text));
@@ -90,9 +90,7 @@ pub(crate) fn run() -> Result<()> {
     for violation in &violations {
         println!("{violation}");
     }
-    if !violations.is_empty() {
-        bail!("found {} violations, listed above", violations.len());
-    }
+    ensure!(violations.is_empty(), "found {} violations, listed above", violations.len());
     println!("    checked {} files, no violations", paths.len());
     Ok(())
 }
@@ -130,33 +128,26 @@ fn check_todo_markers(path: &str, text: &str) -> Vec<Violation> {
     if !TODO_MARKERS.iter().any(|marker| text.contains(marker)) {
         return Vec::new();
     }
-    let views;
     // In Rust only comments are searched, so that a string literal may contain a marker.
-    let searched = if extension(path) == "rs" {
-        views = lexer::classify(text);
-        views.comments.as_str()
-    } else {
-        text
-    };
-    let mut violations = Vec::new();
-    for (number, line) in numbered(searched) {
-        for marker in TODO_MARKERS {
-            let mut words = line.split(|ch: char| !ch.is_alphanumeric());
-            if words.any(|word| word == marker) {
-                violations.push(Violation::new(path, number, format!("{marker}: resolve it, or open an issue")));
-            }
-        }
-    }
-    violations
+    let searched = if extension(path) == "rs" { &lexer::classify(text).comments } else { text };
+    check_each_line(path, searched, |line| {
+        let is_in_line = move |marker: &&str| line.split(|ch: char| !ch.is_alphanumeric()).any(|word| word == *marker);
+        TODO_MARKERS.into_iter().filter(is_in_line).map(|marker| format!("{marker}: resolve it, or open an issue"))
+    })
+}
+
+/// Reports each message that `rule` returns for a line of `text`.
+fn check_each_line<'a, M>(path: &str, text: &'a str, mut rule: impl FnMut(&'a str) -> M) -> Vec<Violation>
+where
+    M: IntoIterator<Item: Into<String>>,
+{
+    let messages = numbered(text).flat_map(|(number, line)| std::iter::repeat(number).zip(rule(line)));
+    messages.map(|(number, message)| Violation::new(path, number, message)).collect()
 }
 
 /// Returns the lines with their 1-based numbers.
 fn numbered(text: &str) -> impl Iterator<Item = (usize, &str)> {
     text.lines().enumerate().map(|(index, line)| (index + 1, line))
-}
-
-fn is_text(path: &str) -> bool {
-    TEXT_EXTENSIONS.contains(&extension(path))
 }
 
 fn extension(path: &str) -> &str {

@@ -1,6 +1,6 @@
 //! Checks that each crate can be packaged: its path dependencies have versions, and its included files are inside it.
 
-use super::{Violation, lexer, numbered};
+use super::{Violation, check_each_line, lexer, numbered};
 
 /// Macros that include a file.
 const INCLUDES: [&str; 3] = ["include_str!(", "include_bytes!(", "include!("];
@@ -10,17 +10,13 @@ const INCLUDES: [&str; 3] = ["include_str!(", "include_bytes!(", "include!("];
 pub(super) fn check_manifest(path: &str, text: &str) -> Vec<Violation> {
     let is_unversioned = |line: &str| line.contains("{ path = \"") && !line.contains("version = \"");
     let mut table = "";
-    let lines = numbered(text).filter(|(_, line)| {
+    let message = "add a version to this path dependency; `cargo package` requires one";
+    check_each_line(path, text, |line| {
         if line.starts_with('[') {
             table = line;
         }
-        table != "[dev-dependencies]" && is_unversioned(line)
-    });
-    lines
-        .map(|(number, _)| {
-            Violation::new(path, number, "add a version to this path dependency; `cargo package` requires one")
-        })
-        .collect()
+        (table != "[dev-dependencies]" && is_unversioned(line)).then_some(message)
+    })
 }
 
 /// Reports files included from outside the crate, which would be missing from its package.
@@ -40,11 +36,8 @@ pub(super) fn check_rust(path: &str, text: &str) -> Vec<Violation> {
         let includes = INCLUDES.iter().any(|include| code.contains(include));
         let escapes_crate = |name: &str| name.matches("../").count() > folders;
         if includes && strings.split_whitespace().any(escapes_crate) {
-            violations.push(Violation::new(
-                path,
-                number,
-                "the included file is outside the crate and would not be packaged",
-            ));
+            let message = "the included file is outside the crate and would not be packaged";
+            violations.push(Violation::new(path, number, message));
         }
     }
     violations

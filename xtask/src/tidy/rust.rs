@@ -1,12 +1,11 @@
 //! Rules for Rust source files.
 
-use super::{Violation, lexer, numbered};
+use super::{Violation, check_each_line, lexer};
 
 const LINES_MAX: usize = 500;
 /// The folders whose crates compile the same source for native and wasm targets.
 const PORTABLE_CRATES: [&str; 3] = ["protocols", "simulator", "tools/lab"];
 
-/// A forbidden code pattern, and what to do instead.
 struct Forbidden {
     code: &'static str,
     instead: &'static str,
@@ -35,12 +34,10 @@ pub(super) fn check(path: &str, text: &str) -> Vec<Violation> {
     if !text.starts_with("//!") {
         violations.push(Violation::new(path, 1, "start the file with a `//!` comment that describes it"));
     }
-    for (number, line) in numbered(&code) {
-        for forbidden in FORBIDDEN.iter().filter(|forbidden| has_word(line, forbidden.code)) {
-            let message = format!("{}: {}", forbidden.code, forbidden.instead);
-            violations.push(Violation::new(path, number, message));
-        }
-    }
+    violations.extend(check_each_line(path, &code, |line| {
+        let found = FORBIDDEN.iter().filter(|forbidden| has_word(line, forbidden.code));
+        found.map(|forbidden| format!("{}: {}", forbidden.code, forbidden.instead))
+    }));
     violations.extend(check_sleeps(path, &code));
     violations.extend(check_target_cfgs(path, &code));
     violations.extend(check_hashed_lists(path, &code));
@@ -50,37 +47,27 @@ pub(super) fn check(path: &str, text: &str) -> Vec<Violation> {
 /// Reports a list of `usize` in a type that derives `Hash`. Such a list is hashed as raw bytes, so its hash in a browser
 /// differs from its native hash. The wrapper `Unhashed` leaves a field out of the hash.
 fn check_hashed_lists(path: &str, code: &str) -> Vec<Violation> {
+    let message = "the hash of a list of `usize` depends on the target: use integers of a fixed size";
     let mut is_in_hashed_type = false;
-    let mut violations = Vec::new();
-    for (number, line) in numbered(code) {
+    check_each_line(path, code, |line| {
         is_in_hashed_type |= line.starts_with("#[derive(") && has_word(line, "Hash");
         let has_list = ["Vec<usize>", "VecDeque<usize>", "[usize"].iter().any(|list| line.contains(list));
-        if is_in_hashed_type && has_list && !line.contains("Unhashed<") {
-            let message = "the hash of a list of `usize` depends on the target: use integers of a fixed size";
-            violations.push(Violation::new(path, number, message));
-        }
+        let violation = (is_in_hashed_type && has_list && !line.contains("Unhashed<")).then_some(message);
         // A definition ends with a closing brace, or with the semicolon of a tuple struct.
-        if line == "}" || line.ends_with(';') {
-            is_in_hashed_type = false;
-        }
-    }
-    violations
+        is_in_hashed_type &= line != "}" && !line.ends_with(';');
+        violation
+    })
 }
 
 /// Reports sleeps in tests, which waste time on a fast machine and are flaky on a slow one.
 fn check_sleeps(path: &str, code: &str) -> Vec<Violation> {
-    let is_test_file = path.starts_with("tests/") || path.contains("/tests/") || path.ends_with("tests.rs");
-    let mut is_test = is_test_file;
-    let mut violations = Vec::new();
-    for (number, line) in numbered(code) {
+    let message = "a sleep in a test: wait for a state, or step virtual time";
+    let mut is_test = path.starts_with("tests/") || path.contains("/tests/") || path.ends_with("tests.rs");
+    check_each_line(path, code, |line| {
         // By convention, tests come last in a file.
         is_test |= line.contains("#[cfg(test)]");
-        if is_test && SLEEPS.iter().any(|sleep| line.contains(sleep)) {
-            let message = "a sleep in a test: wait for a state, or step virtual time";
-            violations.push(Violation::new(path, number, message));
-        }
-    }
-    violations
+        (is_test && SLEEPS.iter().any(|sleep| line.contains(sleep))).then_some(message)
+    })
 }
 
 fn check_target_cfgs(path: &str, code: &str) -> Vec<Violation> {
@@ -88,13 +75,9 @@ fn check_target_cfgs(path: &str, code: &str) -> Vec<Violation> {
     if !is_portable || !path.contains("/src/") {
         return Vec::new();
     }
-    numbered(code)
-        .filter(|(_, line)| line.contains("target_arch") || line.contains("target_family"))
-        .map(|(number, _)| {
-            let message = "target-specific code in a portable crate: pass the difference as an argument";
-            Violation::new(path, number, message)
-        })
-        .collect()
+    let message = "target-specific code in a portable crate: pass the difference as an argument";
+    let is_specific = |line: &str| line.contains("target_arch") || line.contains("target_family");
+    check_each_line(path, code, |line| is_specific(line).then_some(message))
 }
 
 /// Returns whether `line` contains `word` other than as the end of a longer name. Yew's `~style` is such a name.

@@ -1,6 +1,6 @@
 //! Checks that the tutorial shows exactly the code of `examples/mutex`, which is compiled and tested.
 
-use super::Violation;
+use super::{Violation, WHOLE_FILE};
 
 pub(super) const PATH: &str = "docs/tutorials/your-first-protocol.md";
 
@@ -9,8 +9,6 @@ const QUOTED_LANGUAGES: [&str; 3] = ["rust", "yaml", "scenario"];
 /// The file that the tutorial may omit. It tests the example's command line rather than the protocol, so the reader
 /// need not write it.
 const NOT_SHOWN: &str = "examples/mutex/tests/command.rs";
-/// The line number of a violation that concerns the whole file.
-const WHOLE_FILE: usize = 0;
 
 /// Compares the tutorial with the example's files, given as paths with their contents.
 pub(super) fn check(tutorial: &str, files: &[(&str, String)]) -> Vec<Violation> {

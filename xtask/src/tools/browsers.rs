@@ -169,28 +169,18 @@ fn major_version(output: &str) -> Option<u32> {
 /// version.
 fn mini_browser() -> Result<PathBuf> {
     let folders = ["/usr/lib", "/usr/lib64", "/usr/libexec"].map(Path::new);
-    let mut found: Vec<PathBuf> = folders
-        .iter()
-        .flat_map(|folder| [vec![folder.to_path_buf()], subfolders(folder)].concat())
-        .flat_map(|folder| subfolders(&folder))
-        .filter(|folder| {
-            let name = folder.file_name().unwrap_or_default();
-            name.to_string_lossy().starts_with("webkit")
-        })
-        .map(|folder| folder.join("MiniBrowser"))
-        .filter(|program| program.is_file())
-        .collect();
-    found.sort();
+    let parents = folders.iter().flat_map(|folder| [vec![folder.to_path_buf()], subfolders(folder)].concat());
+    let is_webkit = |folder: &PathBuf| folder.file_name().unwrap_or_default().to_string_lossy().starts_with("webkit");
+    let programs =
+        parents.flat_map(|folder| subfolders(&folder)).filter(is_webkit).map(|folder| folder.join("MiniBrowser"));
     // The newest API version sorts last.
-    found.pop().context(
+    programs.filter(|program| program.is_file()).max().context(
         "WebKitGTK's MiniBrowser was not found under /usr/lib; it comes with the driver (Debian package webkit2gtk-driver)",
     )
 }
 
 fn subfolders(folder: &Path) -> Vec<PathBuf> {
-    let Ok(entries) = std::fs::read_dir(folder) else {
-        return Vec::new();
-    };
+    let Ok(entries) = std::fs::read_dir(folder) else { return Vec::new() };
     entries.filter_map(|entry| Some(entry.ok()?.path())).filter(|path| path.is_dir()).collect()
 }
 

@@ -61,9 +61,7 @@ pub(crate) fn install_if_possible(packages: &[Package]) -> Result<()> {
 
 fn install(names: &[&str]) -> Result<()> {
     process::run(apt_get().arg("update"))?;
-    let mut command = apt_get();
-    command.args(["install", "--yes", "--no-install-recommends"]).args(names);
-    process::run(&mut command)
+    process::run(apt_get().args(["install", "--yes", "--no-install-recommends"]).args(names))
 }
 
 fn apt_get() -> Command {

@@ -12,13 +12,12 @@ use std::process::Command;
 
 use anyhow::{Context, Result, anyhow, ensure};
 
-use crate::process;
 use crate::progress;
+use crate::{process, repository};
 
 /// The Rust target of the page.
 pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// An external tool at a pinned version.
 #[derive(Debug)]
 pub(crate) struct Tool {
     name: &'static str,
@@ -150,6 +149,14 @@ impl Tool {
             }
         }
         outcome
+    }
+
+    /// Installs the tool if necessary, and returns a command that runs its program in the workspace root.
+    pub(crate) fn command(&self) -> Result<Command> {
+        self.ensure()?;
+        let mut command = Command::new(self.program(self.name));
+        command.current_dir(repository::root());
+        Ok(command)
     }
 
     /// Returns whether the tool is present or an installer is available. Unlike cargo, npm and micromamba may be missing.

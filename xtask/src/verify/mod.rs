@@ -39,7 +39,6 @@ pub(crate) enum Selection {
     },
 }
 
-/// Runs the selected steps.
 pub(crate) fn run(selection: &Selection) -> Result<()> {
     let mut steps = select(selection);
     if *selection == Selection::Default && Chromium::find_optional()?.is_none() {
@@ -56,9 +55,10 @@ pub(crate) fn run(selection: &Selection) -> Result<()> {
         }
         let step_started = Instant::now();
         let title = format!("[{}/{}] {}: {}", index + 1, steps.len(), step.name, step.title);
-        let outcome = progress::step(&title, || match background.remove(step.name) {
-            Some(early) => early.finish().map(drop),
-            None => run_step(step, selection),
+        let outcome = progress::step(&title, || match (background.remove(step.name), &step.action) {
+            (Some(early), _) => early.finish().map(drop),
+            (None, Action::Plain(action)) => action(),
+            (None, Action::Runner(action)) => action(&runner_options(selection)),
         });
         times.push((step.name, step_started.elapsed()));
         if let Err(error) = outcome {
@@ -102,13 +102,6 @@ fn is_selected(step: &Step, selection: &Selection) -> bool {
         Selection::Extended(job) => is_in(job) && step.tier != Tier::OnRequest,
         Selection::Fast => steps::FAST.contains(&step.name),
         Selection::Only { step: name, .. } => step.name == *name,
-    }
-}
-
-fn run_step(step: &Step, selection: &Selection) -> Result<()> {
-    match &step.action {
-        Action::Plain(action) => action(),
-        Action::Runner(action) => action(&runner_options(selection)),
     }
 }
 

@@ -122,15 +122,15 @@ const fn on_request(name: &'static str, job: Job, title: &'static str, action: A
 
 /// Returns whether the named step forwards arguments to a test runner.
 pub(crate) fn takes_arguments(name: &str) -> bool {
-    let mut steps = STEPS.iter().filter(|step| step.name == name);
-    steps.any(|step| matches!(step.action, Runner(_)))
+    STEPS.iter().any(|step| step.name == name && matches!(step.action, Runner(_)))
 }
 
 /// Installs the tools of the full tier, so that a failure to do so is reported before the long steps. Each step also
 /// installs what it needs.
 fn install_tools() -> Result<()> {
     browsers::ensure_tools()?;
-    supply_chain_tools()
+    tools::CARGO_DENY.ensure()?;
+    tools::CARGO_MACHETE.ensure()
 }
 
 fn format() -> Result<()> {
@@ -146,11 +146,10 @@ fn scripts() -> Result<()> {
         progress::skipped("the lints of the workflows", "install actionlint 1.7.12, or micromamba, which fetches it");
         return Ok(());
     }
-    tools::ACTIONLINT.ensure()?;
     // Named explicitly, because actionlint finds them itself only in a git checkout.
     let workflows = repository::root().join(".github/workflows");
     let files = repository::files(&workflows)?.into_iter().map(|(name, _)| workflows.join(name));
-    process::run(Command::new(tools::ACTIONLINT.program("actionlint")).args(files))
+    process::run(tools::ACTIONLINT.command()?.args(files))
 }
 
 fn docs() -> Result<()> {
@@ -159,8 +158,7 @@ fn docs() -> Result<()> {
     let link_arguments = [&["--offline", "--include-fragments", "--no-progress"][..], &documents].concat();
     for (tool, name, arguments) in [(tools::TYPOS, "typos", Vec::new()), (tools::LYCHEE, "lychee", link_arguments)] {
         if tool.is_obtainable() {
-            tool.ensure()?;
-            process::run(Command::new(tool.program(name)).args(arguments).current_dir(repository::root()))?;
+            process::run(tool.command()?.args(arguments))?;
         } else {
             progress::skipped(name, "install it, or micromamba, which fetches it");
         }
@@ -216,9 +214,8 @@ fn test_unsplit_page(module: &str, arguments: &[OsString]) -> Result<()> {
     if !page::folder().join("index.html").is_file() {
         page::build()?;
     }
-    totals::run_tests(
-        browsers::suite(&page::folder())?.args(["--test=suite", "--"]).args(skip_all_but(module)).args(arguments),
-    )
+    let mut command = browsers::suite(&page::folder())?;
+    totals::run_tests(command.args(["--test=suite", "--"]).args(skip_all_but(module)).args(arguments))
 }
 
 /// Returns the options that select one module of the browser suite by skipping the others. A name filter would not do:
@@ -270,29 +267,19 @@ fn release_build() -> Result<()> {
     process::release_task(["check-sizes"])
 }
 
-fn supply_chain_tools() -> Result<()> {
-    tools::CARGO_DENY.ensure()?;
-    tools::CARGO_MACHETE.ensure()
-}
-
 fn supply_chain() -> Result<()> {
-    supply_chain_tools()?;
+    let (mut deny, mut machete) = (tools::CARGO_DENY.command()?, tools::CARGO_MACHETE.command()?);
     // Offline, cargo-deny can check only crates that have been fetched.
     process::run(&mut process::cargo(["fetch"]))?;
-    let mut deny = Command::new(tools::CARGO_DENY.program("cargo-deny"));
-    deny.args(["--offline", "check", "licenses", "bans", "sources"]);
-    process::run(deny.current_dir(repository::root()))?;
+    process::run(deny.args(["--offline", "check", "licenses", "bans", "sources"]))?;
     packages::create()?;
-    let mut machete = Command::new(tools::CARGO_MACHETE.program("cargo-machete"));
-    process::run(machete.arg("--skip-target-dir").current_dir(repository::root()))
+    process::run(machete.arg("--skip-target-dir"))
 }
 
 /// Checks the dependencies for security advisories. Their database is a git repository that not every machine can
 /// reach, so no tier has this step. CI runs it weekly.
 fn advisories() -> Result<()> {
-    tools::CARGO_DENY.ensure()?;
-    let mut deny = Command::new(tools::CARGO_DENY.program("cargo-deny"));
-    process::run(deny.args(["check", "advisories"]).current_dir(repository::root()))
+    process::run(tools::CARGO_DENY.command()?.args(["check", "advisories"]))
 }
 
 fn browser_tests(options: &RunnerOptions<'_>) -> Result<()> {

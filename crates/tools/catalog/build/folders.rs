@@ -4,7 +4,6 @@ use crate::Result;
 use serde::de::DeserializeOwned;
 use std::path::{Path, PathBuf};
 
-/// A protocol's folder.
 pub(crate) struct Folder {
     pub(crate) id: String,
     pub(crate) path: PathBuf,
@@ -62,7 +61,6 @@ pub(crate) fn files(folder: &Path, extension: &str) -> Result<Vec<PathBuf>> {
     Ok(files)
 }
 
-/// Reads a YAML file.
 pub(crate) fn read_yaml<T: DeserializeOwned>(file: &Path) -> Result<T> {
     Ok(serde_saphyr::from_str(&read(file)?).map_err(|error| format!("{}: {error}", file.display()))?)
 }

@@ -33,7 +33,6 @@ struct Translation {
     definition: String,
 }
 
-/// Reads all files of the glossary.
 pub(crate) fn read() -> Result<Glossary> {
     let mut glossary = Glossary::new();
     for file in folders::files(Path::new("glossary"), "yml")? {

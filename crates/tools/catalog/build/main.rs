@@ -4,10 +4,9 @@ mod articles;
 mod cards;
 mod folders;
 mod glossary;
+mod overview;
 mod parameters;
 mod questions;
-mod systems;
-mod thumbnails;
 
 use std::error::Error;
 use std::path::PathBuf;
@@ -31,7 +30,7 @@ fn main() -> Result<()> {
     std::fs::write(out.join("tools.rs"), cards::compile("tools.yml")?)?;
     std::fs::write(out.join("keywords.rs"), glossary::compile_keywords(&glossary))?;
     std::fs::write(out.join("parameters.rs"), parameters::compile(&protocols)?)?;
-    std::fs::write(out.join("systems.rs"), systems::compile(&protocols)?)?;
-    std::fs::write(out.join("thumbnails.rs"), thumbnails::compile()?)?;
+    std::fs::write(out.join("systems.rs"), overview::systems(&protocols)?)?;
+    std::fs::write(out.join("thumbnails.rs"), overview::thumbnails()?)?;
     Ok(())
 }

@@ -19,7 +19,6 @@ struct Label {
 
 type Words = BTreeMap<String, Label>;
 
-/// A scenario of the gallery.
 struct Scenario<'a> {
     protocol: &'a Folder,
     name: String,

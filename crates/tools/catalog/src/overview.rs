@@ -31,8 +31,6 @@ pub fn systems_of(protocol: &str, language: Language) -> impl Iterator<Item = &'
 ///
 /// It serves every language and theme: it has no translated text, and its colours are the page's custom properties.
 pub fn thumbnail_of(protocol: &str, language: Language) -> Option<&'static str> {
-    THUMBNAILS
-        .iter()
-        .find(|(name, _)| name.split_once('.') == Some((protocol, language.tag())))
-        .map(|(_, picture)| *picture)
+    let (_, picture) = THUMBNAILS.iter().find(|(name, _)| name.split_once('.') == Some((protocol, language.tag())))?;
+    Some(picture)
 }

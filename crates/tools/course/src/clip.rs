@@ -9,7 +9,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 /// A part of a scenario. The run is opened without the statements after it, so its timeline gives nothing away.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Clip {
     script: Rc<str>,
     /// The bytes of the statements that are played. Those before them have already happened.

@@ -4,8 +4,8 @@ use crate::challenge::Challenge;
 use crate::lesson::Lesson;
 use crate::markdown::{self, Block, Remarks, Syntax, problem};
 use consistory_grading::spreadsheet;
-use consistory_protocol_api::AnySetup;
-use consistory_scene::{Arg, Text, text};
+use consistory_scene::{Text, text};
+use consistory_session::comparison::resolve_names;
 use consistory_session::scenario::parse::parse;
 use consistory_session::scenario::spelling::standard_scenario;
 use consistory_session::words::args::plain;
@@ -87,11 +87,8 @@ impl Document {
         let Some((heading, body)) = blocks.split_first().filter(|(first, _)| is_title(first)) else {
             return Err(vec![problem(blocks.first().map_or(1, |first| first.line), Text::key("course.problem.title"))]);
         };
-        problems.extend(
-            body.iter()
-                .filter(|block| is_title(block))
-                .map(|block| problem(block.line, Text::key("course.problem.titles"))),
-        );
+        let further_titles = body.iter().filter(|block| is_title(block));
+        problems.extend(further_titles.map(|block| problem(block.line, Text::key("course.problem.titles"))));
         let is_challenge = body.iter().any(|block| block.fence("challenge").is_some());
         // Any problem that the parsers would find after such a slip only follows from the slip.
         if let Some(slip) = body.iter().find_map(|block| slip(block, is_challenge)) {
@@ -181,15 +178,6 @@ impl Document {
 /// Replaces the process ids in `problems` with the names that `script` gives them, since the problems are shown without
 /// a run.
 pub(crate) fn with_names(script: &str, mut problems: Vec<SessionError>) -> Vec<SessionError> {
-    fn rename(text: &mut Text, setup: &AnySetup) {
-        for (_, argument) in &mut text.args {
-            match argument {
-                Arg::Process(id) => *argument = plain(setup.names().name(*id)),
-                Arg::Text(inner) => rename(inner, setup),
-                _ => {}
-            }
-        }
-    }
     let setup = || {
         let standard = standard_scenario(script);
         let script = parse(&standard).ok()?;
@@ -199,7 +187,7 @@ pub(crate) fn with_names(script: &str, mut problems: Vec<SessionError>) -> Vec<S
         && let Some((setup, _)) = setup()
     {
         for problem in &mut problems {
-            rename(&mut problem.text, &setup);
+            problem.text = resolve_names(&problem.text, &|id| setup.names().name(id));
         }
     }
     problems

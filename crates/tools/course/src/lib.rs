@@ -55,7 +55,6 @@ mod own_game;
 mod programming;
 mod progress;
 mod quiz;
-mod response;
 mod rule;
 mod score;
 pub mod scorm;

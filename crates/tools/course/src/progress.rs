@@ -268,10 +268,8 @@ impl LessonRecord {
     /// Returns the index of the answer that was chosen in a step, if the lesson still has it.
     pub fn answer(&self, lesson: &Lesson, step: usize) -> Option<usize> {
         let step = lesson.steps.get(step)?;
-        self.answers
-            .get(&step.id)
-            .copied()
-            .filter(|index| step.question.as_ref().is_some_and(|question| *index < question.answers.len()))
+        let chosen = *self.answers.get(&step.id)?;
+        (chosen < step.question.as_ref()?.answers.len()).then_some(chosen)
     }
 
     /// Returns whether a step has been shown, and its question has been answered.

@@ -4,7 +4,6 @@ use crate::exercise::{Exercise, Topic};
 use consistory_kernel::Digest;
 use consistory_scene::{Text, text};
 use consistory_session::SessionError;
-use consistory_session::words::args::plain;
 
 /// The parameters of a quiz, as its address gives them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -80,8 +79,8 @@ impl Quiz {
     pub(crate) fn topics_of(ids: &[String]) -> Result<Vec<Topic>, SessionError> {
         let find = |id: &String| {
             let known: Vec<&str> = Topic::with_games().map(Topic::id).collect();
-            let unknown = text!("course.problem.topic", topic = plain(format!("{id:.40}")));
-            Topic::from_id(id).ok_or_else(|| SessionError::new(unknown.with("known", plain(known.join(", ")))))
+            let unknown = text!("course.problem.topic", topic = format!("{id:.40}"), known = known.join(", "));
+            Topic::from_id(id).ok_or_else(|| SessionError::new(unknown))
         };
         ids.iter().map(find).collect()
     }

@@ -18,7 +18,6 @@ trait Take: Clone + Default + Ord {
     /// Returns the take with the answers of `other` to the questions that it leaves open.
     fn filled(&self, other: &Self) -> Self;
 
-    /// Returns the number of answers.
     fn count(&self) -> usize;
 
     /// Returns whether `other` has all of its answers.

@@ -1,7 +1,7 @@
 //! The actions of a run: which of them the assignment prescribes, and the kinds and number of the others.
 
 use crate::kind::Kind;
-use consistory_kernel::{Edit, Moment, ProcessId, StepId, Time};
+use consistory_kernel::{Attempt, Edit, Moment, ProcessId, StepId, Time};
 use consistory_protocol_api::notation::milliseconds_text;
 use consistory_scene::{Text, text};
 use consistory_session::words::args::{self, plain};
@@ -71,53 +71,33 @@ impl Action {
 
 /// Returns the actions that a run has applied or skipped, in order.
 pub(crate) fn actions_of(run: &LiveRun) -> Vec<Action> {
-    classify(run, attempts(run))
+    classify(run, run.timeline().attempts().into_iter())
 }
 
 /// Returns the actions that `edits` would be at the cursor.
 pub(crate) fn proposed(run: &LiveRun, edits: &[Edit]) -> Vec<Action> {
     let moment = run.timeline().moment();
-    let earlier = attempts(run).filter(|attempt| attempt.step < run.step());
+    let earlier = run.timeline().attempts().into_iter().filter(|attempt| attempt.step < run.step());
     let new = edits.iter().zip(run.step().0..);
     let new = new.map(|(edit, step)| Attempt { step: StepId(step), moment, edit, is_skipped: false });
     let mut actions = classify(run, earlier.chain(new));
     actions.split_off(actions.len() - edits.len())
 }
 
-/// An edit that a run has applied or skipped, or may apply next.
-struct Attempt<'a> {
-    step: StepId,
-    moment: Moment,
-    edit: &'a Edit,
-    is_skipped: bool,
-}
-
-fn attempts(run: &LiveRun) -> impl Iterator<Item = Attempt<'_>> {
-    let attempts = run.timeline().attempts().into_iter();
-    attempts.map(|one| Attempt { step: one.step, moment: one.moment, edit: one.edit, is_skipped: one.is_skipped })
-}
-
 fn classify<'a>(run: &LiveRun, attempts: impl Iterator<Item = Attempt<'a>>) -> Vec<Action> {
     let (mut faults, mut previous) = (BTreeSet::new(), None);
-    let actions = attempts.map(|attempt| {
-        let mut kinds = vec![Kind::of(attempt.edit)];
-        if matches!(attempt.edit, Edit::Calm) {
+    let actions = attempts.map(|Attempt { step, moment, edit, is_skipped }| {
+        let mut kinds = vec![Kind::of(edit)];
+        if matches!(edit, Edit::Calm) {
             kinds.extend(std::mem::take(&mut faults));
         }
-        faults.extend(Kind::cleared_by_heal_all(attempt.edit).filter(|_| !attempt.is_skipped));
-        let both = |(from, to)| (attempt.moment.time, std::mem::discriminant(attempt.edit), from, to);
-        let direction = direction(attempt.edit);
+        faults.extend(Kind::cleared_by_heal_all(edit).filter(|_| !is_skipped));
+        let both = |(from, to)| (moment.time, std::mem::discriminant(edit), from, to);
+        let direction = direction(edit);
         let is_reverse = previous.is_some() && previous == direction.map(|(from, to)| both((to, from)));
         previous = direction.map(both).filter(|_| !is_reverse);
-        let statement = scenario::statement(run.setup(), attempt.edit);
-        Action {
-            moment: attempt.moment,
-            step: attempt.step,
-            statement,
-            kinds,
-            is_skipped: attempt.is_skipped,
-            is_reverse,
-        }
+        let statement = scenario::statement(run.setup(), edit);
+        Action { moment, step, statement, kinds, is_skipped, is_reverse }
     });
     actions.collect()
 }

@@ -12,14 +12,14 @@ use consistory_scene::{Text, text};
 use consistory_session::scenario::parse::{Token, parse};
 use consistory_session::scenario::spelling::standard_scenario;
 use consistory_session::scenario::{Expected, Script, Statement, TIME_MAX};
-use consistory_session::words::args::{nested, plain};
+use consistory_session::words::args::plain;
 use consistory_session::{ErrorKind, LiveRun, Overrides, Session, SessionError, open_run, open_run_within, scenario};
 use std::borrow::Cow;
 
 pub(crate) struct Assignment {
-    pub(crate) source: RunSource,
+    source: RunSource,
     /// The time after which the assignment's steps do not count.
-    pub(crate) until: Option<Time>,
+    until: Option<Time>,
     /// The number of its events.
     pub(crate) events: u32,
     /// The ways in which the assignment does not run as written.
@@ -152,9 +152,7 @@ impl Plan {
             RunSource::Address(_) => (false, Vec::new()),
         };
         for expectation in &mut expectations {
-            expectation.position = expectation
-                .position
-                .filter(|&(time, steps_before)| (time, steps_before) != end_position && time <= until);
+            expectation.position.take_if(|&mut (time, before)| (time, before) == end_position || time > until);
         }
         Ok(Self { seed: run.setup().seed, is_seed_free, steps, expectations, end: end_time.min(until) })
     }
@@ -199,10 +197,8 @@ fn expectations(script: &Script<'_>, setup: &AnySetup) -> Result<Vec<Expectation
         scenario::execute(setup, &script.lines[executed..=index], None, &mut timeline)?;
         executed = index + 1;
         let world = timeline.world();
-        expectations.push(Expectation {
-            text: expectation_text(expected),
-            position: Some((world.time(), world.edits() as usize)),
-        });
+        let position = Some((world.time(), world.edits() as usize));
+        expectations.push(Expectation { text: expectation_text(expected), position });
     }
     Ok(expectations)
 }
@@ -224,8 +220,7 @@ impl Limits {
         let mut excesses = Vec::new();
         for kind in Kind::ALL.iter().filter(|kind| !self.allows(**kind)) {
             let of_kind = actions::list(added.iter().copied().filter(|action| action.kinds.contains(kind)));
-            let refused = text!("grading.not-allowed", kind = plain(kind.id()));
-            excesses.extend(of_kind.map(|actions| refused.with("actions", nested(actions))));
+            excesses.extend(of_kind.map(|actions| text!("grading.not-allowed", kind = plain(kind.id()), actions)));
         }
         let added = Action::count(added.iter().copied());
         if let Some(max) = self.max_actions.filter(|max| added > *max) {

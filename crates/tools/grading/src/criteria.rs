@@ -3,7 +3,7 @@
 use crate::kind::Kind;
 use consistory_kernel::Time;
 use consistory_scene::{Text, text};
-use consistory_session::words::args::{nested, plain};
+use consistory_session::words::args::plain;
 use consistory_session::{SessionError, Source};
 use std::collections::BTreeMap;
 
@@ -105,6 +105,5 @@ impl From<CriteriaError> for SessionError {
 
 /// Returns the error for an expectation that the protocol does not support.
 pub(crate) fn unsupported(expected: &str, problem: SessionError) -> SessionError {
-    let text = text!("grading.unsupported", expected = plain(expected));
-    SessionError::new(text.with("problem", nested(problem.text)))
+    SessionError::new(text!("grading.unsupported", expected = plain(expected), problem = problem.text))
 }

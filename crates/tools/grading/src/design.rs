@@ -1,14 +1,12 @@
 //! Design tasks: the assignment is run on several seeds with the parameters that a submission has chosen.
 
-use crate::assignment::Assignment;
-use crate::criteria::Design;
+use crate::criteria::{Criteria, Design};
 use crate::expect;
-use crate::grader::{limit_reached, play_until};
+use crate::grader::{Grader, limit_reached, play_until};
 use crate::settings::Settings;
 use consistory_protocol_api::AnySetup;
 use consistory_scene::{Text, text};
 use consistory_session::scenario::parameters;
-use consistory_session::words::args::plain;
 use consistory_session::{LiveRun, Overrides, SessionError, open_run};
 
 /// The result of a design on one seed.
@@ -46,35 +44,34 @@ impl Design {
                 let mut setup = run.clone();
                 parameters::set(&mut setup, name, value).is_ok() && Settings::of(&setup).as_ref() == Some(&settings)
             };
-            let refused = || text!("grading.not-offered", name = plain(name));
-            let value = values.iter().find(is_chosen).ok_or_else(|| refused().with("values", plain(values.join(", "))));
-            value.map(|value| (name.clone(), value.clone()))
+            let refused = || text!("grading.not-offered", name, values = values.join(", "));
+            Ok((name.clone(), values.iter().find(is_chosen).ok_or_else(refused)?.clone()))
         };
         self.parameters.iter().map(choose).collect()
     }
 }
 
-impl Assignment {
-    /// Opens the assignment with other parameters and another seed. It ends at `until`, if that is set.
-    pub(crate) fn open_with(&self, choice: &[(String, String)], seed: u64) -> Result<LiveRun, SessionError> {
+impl Grader {
+    /// Opens the run of a [trial](Self::trial), whose link is a submission of these values.
+    pub fn open_trial(&self, choice: &[(String, String)], seed: u64) -> Result<LiveRun, SessionError> {
+        let Criteria { assignment, until, .. } = self.criteria();
+        let source = assignment.as_ref().ok_or_else(|| SessionError::new(Text::key("grading.no-assignment")))?;
         let settings = choice.iter().cloned().chain([("seed".to_owned(), seed.to_string())]).collect();
-        let overrides = Overrides { settings, until: self.until, ..Overrides::default() };
-        Ok(open_run(self.source.as_source(), &overrides)?.session)
+        Ok(open_run(source.as_source(), &Overrides { settings, until: *until, ..Overrides::default() })?.session)
     }
 
-    /// Runs the assignment with other parameters and another seed, and evaluates the expectations at its end.
-    pub(crate) fn trial(
-        &self,
-        choice: &[(String, String)],
-        seed: u64,
-        expected: &[String],
-    ) -> Result<Trial, SessionError> {
-        let mut run = self.open_with(choice, seed)?;
+    /// Runs a design task on one seed, with these values of its parameters, and evaluates the expectations at its end.
+    ///
+    /// # Errors
+    ///
+    /// If there is no assignment, or it does not start with these values.
+    pub fn trial(&self, choice: &[(String, String)], seed: u64) -> Result<Trial, SessionError> {
+        let mut run = self.open_trial(choice, seed)?;
         play_until(&mut run, 0);
         let limit = limit_reached(&run);
-        let unmet = expected
-            .iter()
-            .map(|expected| Ok(limit.clone().or(expect(run.timeline(), expected)?.map(|problem| problem.text))));
-        Ok(Trial { seed, is_halted: limit.is_some(), unmet: unmet.collect::<Result<_, SessionError>>()? })
+        let reason =
+            |expected: &String| Ok(limit.clone().or(expect(run.timeline(), expected)?.map(|unmet| unmet.text)));
+        let unmet = self.criteria().expected.iter().map(reason).collect::<Result<_, SessionError>>()?;
+        Ok(Trial { seed, is_halted: limit.is_some(), unmet })
     }
 }

@@ -19,7 +19,7 @@ use consistory_scene::{Text, text};
 use consistory_session::scenario::is_undecided;
 use consistory_session::scenario::spelling::standard_statement;
 use consistory_session::views::halt::Halt;
-use consistory_session::words::args::{count, nested, plain};
+use consistory_session::words::args::{nested, plain};
 use consistory_session::{Command, EditCommand, LiveRun, Opened, Overrides, Session, SessionError, open_run_within};
 use std::collections::HashMap;
 use std::sync::{Mutex, OnceLock, PoisonError};
@@ -117,20 +117,11 @@ impl Grader {
         let outcome = source.and_then(|source| self.grade(source));
         let has_expectations =
             self.assignment.as_ref().is_some_and(Assignment::has_expectations) || !self.criteria.expected.is_empty();
-        let (is_assigned, is_reached) = match &outcome {
-            Ok(outcome) => (
-                self.assignment.is_some().then_some(outcome.deviations.is_empty()),
-                has_expectations.then_some(outcome.unmet.is_empty()),
-            ),
-            Err(_) => (None, None),
-        };
-        let lacks_verdict = |outcome: &GradedRun| !outcome.is_met() && outcome.failures().all(is_undecided);
-        Row {
-            is_assigned,
-            is_reached,
-            is_undecided: outcome.as_ref().is_ok_and(lacks_verdict),
-            ..Row::new(submission, outcome)
-        }
+        let graded = outcome.as_ref().ok();
+        let is_assigned = self.assignment.as_ref().and(graded).map(|graded| graded.deviations.is_empty());
+        let is_reached = graded.filter(|_| has_expectations).map(|graded| graded.unmet.is_empty());
+        let is_undecided = graded.is_some_and(|graded| !graded.is_met() && graded.failures().all(is_undecided));
+        Row { is_assigned, is_reached, is_undecided, ..Row::new(submission, outcome) }
     }
 
     /// Flags each run that repeats an earlier run of another student, and adds a note to the earlier run. If the
@@ -212,24 +203,6 @@ impl Grader {
         actions.extend(new);
         let max = limits.max_actions.filter(|max| Action::count(&actions) > *max)?;
         Some(text!("grading.refused.budget", max))
-    }
-
-    /// Runs a design task on one seed, with these values of its parameters.
-    ///
-    /// # Errors
-    ///
-    /// If there is no assignment, or it does not start with these values.
-    pub fn trial(&self, choice: &[(String, String)], seed: u64) -> Result<Trial, SessionError> {
-        self.required_assignment()?.trial(choice, seed, &self.criteria.expected)
-    }
-
-    /// Opens the run of a [trial](Self::trial), whose link is a submission of these values.
-    pub fn open_trial(&self, choice: &[(String, String)], seed: u64) -> Result<LiveRun, SessionError> {
-        self.required_assignment()?.open_with(choice, seed)
-    }
-
-    fn required_assignment(&self) -> Result<&Assignment, SessionError> {
-        self.assignment.as_ref().ok_or_else(|| SessionError::new(Text::key("grading.no-assignment")))
     }
 
     /// Grades the parameters of a run. Its seed and its actions do not matter, so it is not replayed.
@@ -325,8 +298,8 @@ impl Grader {
     fn in_words(&self, expected: &str, reason: Text) -> Text {
         let Some(goal) = self.criteria.goals.get(expected) else { return reason };
         let goal = plain(goal.trim_end_matches(['.', '。']));
-        match reason.args.into_iter().find(|(name, _)| *name == "facts") {
-            Some((_, facts)) => text!("grading.goal.measured", goal, facts),
+        match reason.arg("facts") {
+            Some(facts) => text!("grading.goal.measured", goal, facts),
             None => text!("grading.goal", goal),
         }
     }
@@ -338,7 +311,6 @@ impl Grader {
         let seed = run.setup().seed;
         let steps = plan.map(|plan| plan.steps.as_slice());
         let added = actions::added(steps.unwrap_or_default(), actions);
-        let with_actions = |key, actions: Text| text!(key, actions);
         outcome.actions = Action::count(added.iter().copied());
         if let Some((assignment, plan)) = self.assignment.as_ref().zip(plan) {
             outcome.deviations = assignment.deviations(&settings, seed);
@@ -346,18 +318,17 @@ impl Grader {
                 return;
             }
             let (missing, skipped) = plan.missing_and_skipped(run, actions);
-            outcome.deviations.extend(missing.map(|steps| with_actions("grading.missing", steps)));
+            outcome.deviations.extend(missing.map(|actions| text!("grading.missing", actions)));
             outcome.deviations.extend(limits.excesses(&added));
-            outcome.notes.extend(skipped.map(|steps| with_actions("grading.skipped", steps)));
-            let score = text!("grading.par", count = outcome.actions);
-            outcome.notes.extend(par.map(|par| score.with("par", count(par))));
+            outcome.notes.extend(skipped.map(|actions| text!("grading.skipped", actions)));
+            outcome.notes.extend(par.map(|par| text!("grading.par", count = outcome.actions, par)));
         } else if expected.is_empty() && !is_strict {
             // Without criteria, the runs are only being listed.
             return;
         } else if !limits.allows(Kind::DiskLoss) {
             // Without an assignment, it is not known whether the student has added the loss.
             let losses = actions::list(added.iter().copied().filter(|action| action.kinds == [Kind::DiskLoss]));
-            outcome.flags.extend(losses.map(|losses| with_actions("grading.disk-loss", losses)));
+            outcome.flags.extend(losses.map(|actions| text!("grading.disk-loss", actions)));
         }
         // If the student has added no action, the seed is all that they chose.
         let chosen_seed = added.is_empty().then_some(seed);

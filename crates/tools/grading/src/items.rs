@@ -116,12 +116,8 @@ impl ItemResult {
             Basis::Missing => "grading.item.missing",
             Basis::Unread => "grading.item.unread",
         };
-        let item = text!(key, number = plain(self.number), title = self.title.clone());
-        let mut text = item.with("percent", percentage(self.share));
-        for remark in &self.remarks {
-            text = text!("grading.item.remark", item = text, remark = remark.clone());
-        }
-        text
+        let item = text!(key, number = plain(self.number), title = &self.title, percent = percentage(self.share));
+        self.remarks.iter().fold(item, |item, remark| text!("grading.item.remark", item, remark))
     }
 }
 
@@ -137,9 +133,7 @@ impl Row {
                 outcome.notes.push(item.text());
             }
             let Some(replayed) = &item.outcome else { continue };
-            outcome
-                .fingerprints
-                .extend(replayed.fingerprints.iter().map(|fingerprint| fingerprint.of_item(item.number)));
+            outcome.fingerprints.extend(replayed.fingerprints.iter().map(|own| own.of_item(item.number)));
             outcome.flags.extend(replayed.flags.iter().map(|flag| in_item(item.number, flag.clone())));
         }
         let is_undecided = items.iter().any(|item| item.is_disputed || item.basis == Basis::Unread);

@@ -71,11 +71,7 @@ impl Kind {
 
     /// Returns a phrase that names the actions of this kind.
     pub fn title(self) -> Text {
-        Text::key(self.title_key())
-    }
-
-    fn title_key(self) -> &'static str {
-        match self {
+        Text::key(match self {
             Self::Client => "grading.kind.client",
             Self::Network => "grading.kind.network",
             Self::Message => "grading.kind.message",
@@ -87,7 +83,7 @@ impl Kind {
             Self::Protocol => "grading.kind.protocol",
             Self::Parameter => "grading.kind.parameter",
             Self::Mutant => "grading.kind.mutant",
-        }
+        })
     }
 
     /// Returns the kind of a command, or `None` for a statement, whose kind depends on its text.

@@ -20,7 +20,6 @@ pub const HAND_IN_PREFIX: &str = "#/course/hand-in?text=";
 const TEXT_FIELD: &str = "text=";
 const BASE64_URL: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-/// A link in a cell.
 struct Link {
     fragment: String,
     /// The length of the fragment without the punctuation after it.

@@ -67,11 +67,8 @@ impl Row {
     /// Returns the [partial credit](GradedRun::credit), if the submission could be graded.
     pub fn credit(&self) -> Option<f64> {
         let outcome = self.outcome.as_ref().ok()?;
-        Some(if self.items.is_empty() {
-            outcome.credit()
-        } else {
-            self.credit_of_items(|_| outcome.objections.is_empty())
-        })
+        let has_no_objection = outcome.objections.is_empty();
+        Some(if self.items.is_empty() { outcome.credit() } else { self.credit_of_items(|_| has_no_objection) })
     }
 
     /// Returns the reasons to look at the run even if it passes.

@@ -38,7 +38,7 @@ pub struct Roster<'a> {
 }
 
 /// The rows that are, or may be, one student's.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct Group {
     /// Everything that the rows say about the student.
     pub(crate) student: Student,
@@ -82,12 +82,7 @@ impl<'a> Roster<'a> {
             } else if student.key().is_some() {
                 // The student is not anonymous, so the row starts a new group.
                 roster.group_of[index] = Some(roster.groups.len());
-                roster.groups.push(Group {
-                    student: student.clone(),
-                    rows: vec![index],
-                    differences: Vec::new(),
-                    doubt: None,
-                });
+                roster.groups.push(Group { student: student.clone(), rows: vec![index], ..Group::default() });
             }
         }
         for group in roster.groups.iter_mut().filter(|group| group.rows.len() > 1) {
@@ -111,14 +106,10 @@ impl<'a> Roster<'a> {
             return Some(doubt.clone());
         }
         let text = match group.doubt.as_ref()? {
-            Doubt::Contradiction([one, other]) => text!(
-                "grading.roster.contradiction",
-                one = plain(format!("{one:.VALUE_CHARS_MAX$}")),
-                other = plain(format!("{other:.VALUE_CHARS_MAX$}"))
-            ),
-            Doubt::OnlyName => {
-                text!("grading.roster.only-name", name = plain(format!("{:.VALUE_CHARS_MAX$}", group.student.name)))
+            Doubt::Contradiction([one, other]) => {
+                text!("grading.roster.contradiction", one = quoted(one), other = quoted(other))
             }
+            Doubt::OnlyName => text!("grading.roster.only-name", name = quoted(&group.student.name)),
             Doubt::Differences => {
                 text!("grading.roster.differences", student = group.label(), differences = group.describe_differences())
             }
@@ -153,13 +144,8 @@ impl<'a> Roster<'a> {
     /// The rows of a group count as one author, even if they are linked only by a name. If the group has any other
     /// [`Doubt`], each of its rows counts as a separate author.
     pub(crate) fn authors(&self) -> Vec<usize> {
-        let author = |index| {
-            let Some(group) = self.group(index) else { return index };
-            match group.doubt {
-                None | Some(Doubt::OnlyName) => group.rows[0],
-                Some(Doubt::Contradiction(_) | Doubt::Differences | Doubt::ShortId) => index,
-            }
-        };
+        let is_one_author = |group: &&Group| matches!(group.doubt, None | Some(Doubt::OnlyName));
+        let author = |index| self.group(index).filter(is_one_author).map_or(index, |group| group.rows[0]);
         (0..self.rows.len()).map(author).collect()
     }
 
@@ -215,7 +201,7 @@ impl Group {
     }
 
     fn label(&self) -> Arg {
-        plain(format!("{:.VALUE_CHARS_MAX$}", self.student.label()))
+        plain(quoted(&self.student.label()))
     }
 
     fn describe_differences(&self) -> Arg {
@@ -223,6 +209,10 @@ impl Group {
             text!("grading.roster.difference", title = plain(title), one = plain(one), other = plain(other))
         }))
     }
+}
+
+fn quoted(value: &str) -> String {
+    format!("{value:.VALUE_CHARS_MAX$}")
 }
 
 /// Returns whether a student's label is short and contains a number, as `7` and `s12` do.
@@ -239,7 +229,7 @@ fn differences(submissions: &[&Submission]) -> Vec<Difference> {
         let value = comparable(cell);
         let (first_cell, first_value) = first_by_title.entry(title).or_insert_with(|| (cell, value.clone()));
         if *first_value != value && reported_titles.insert(title) {
-            let values = [*first_cell, cell].map(|value| format!("{value:.VALUE_CHARS_MAX$}"));
+            let values = [*first_cell, cell].map(quoted);
             differences.push(Difference { title: format!("{title:.TITLE_CHARS_MAX$}"), values });
         }
     }

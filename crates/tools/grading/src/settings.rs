@@ -13,7 +13,6 @@ pub(crate) struct Settings {
     pub(crate) protocol: &'static str,
     /// The initial parameter values, by name.
     parameters: BTreeMap<&'static str, String>,
-    /// The ids of the enabled mutants.
     enabled_mutants: Vec<&'static str>,
     /// The statements that set up the nodes' initial state.
     prepared: Vec<String>,
@@ -48,8 +47,7 @@ impl Settings {
     /// Describes a parameter that has another value than the assigned one.
     pub(crate) fn difference(name: &str, found: &str, assigned: &str) -> Text {
         let shown = |value: &str| if value.is_empty() { Arg::Word("grading.empty") } else { plain(value) };
-        let text = text!("grading.parameter", name = plain(name));
-        text.with("found", shown(found)).with("assigned", shown(assigned))
+        text!("grading.parameter", name = plain(name), found = shown(found), assigned = shown(assigned))
     }
 
     /// Describes each way in which `run` deviates from these settings.

@@ -161,29 +161,21 @@ impl SheetError {
         match self {
             Self::TooLarge => text!("grading.sheet.too-large", max = BYTES_MAX >> 20),
             Self::TooManyRows => text!("grading.sheet.rows", max = ROWS_MAX),
-            Self::TooManyColumns(line) => {
-                text!("grading.sheet.columns", line = *line, max = COLUMNS_MAX)
+            Self::TooManyColumns(line) => text!("grading.sheet.columns", line, max = COLUMNS_MAX),
+            Self::ArchiveTooLarge => {
+                let (packed, unpacked) = (upload::BYTES_MAX >> 20, upload::UNPACKED_MAX >> 20);
+                text!("grading.sheet.archive", files = upload::FILES_MAX, packed, unpacked)
             }
-            Self::ArchiveTooLarge => text!(
-                "grading.sheet.archive",
-                files = upload::FILES_MAX,
-                packed = upload::BYTES_MAX >> 20,
-                unpacked = upload::UNPACKED_MAX >> 20
-            ),
             Self::Damaged => Text::key("grading.sheet.damaged"),
             Self::TooManySheets => text!("grading.sheet.sheets", max = upload::SHEETS_MAX),
             Self::WorkbookTooLarge => text!("grading.sheet.workbook", max = BYTES_MAX >> 20),
             Self::Compression => Text::key("grading.sheet.compression"),
             Self::RepeatedPath => Text::key("grading.sheet.repeated-path"),
             Self::SecondHeader(place) => text!("grading.sheet.second-header", place = place.clone()),
-            Self::NoStudentColumn(found) => {
-                text!("grading.sheet.no-student-column", found = found.clone())
-            }
+            Self::NoStudentColumn(found) => text!("grading.sheet.no-student-column", found),
             Self::Pattern => Text::key("grading.files.pattern"),
             Self::NoMatch(path) => text!("grading.files.no-match", path = plain(path)),
-            Self::InFile(path, error) => {
-                text!("grading.reason", subject = plain(path), reason = error.text())
-            }
+            Self::InFile(path, error) => text!("grading.reason", subject = path, reason = error.text()),
             Self::TooDeep => Text::key("grading.sheet.too-deep"),
             Self::Markup => Text::key("grading.sheet.markup"),
             Self::Binary => Text::key("grading.sheet.binary"),
@@ -218,7 +210,6 @@ impl Sheet {
         }
     }
 
-    /// Returns the number of columns.
     pub(crate) fn width(&self) -> usize {
         self.rows.iter().chain(&self.header).map(|row| row.cells.len()).max().unwrap_or(0)
     }
@@ -237,7 +228,6 @@ impl Sheet {
         }
     }
 
-    /// Returns a column's title, if it has one.
     pub(crate) fn title(&self, column: usize) -> Option<&str> {
         self.header.as_ref()?.cells.get(column).filter(|title| !title.is_empty())
     }

@@ -25,7 +25,6 @@ const QUOTED_CHARS_MAX: usize = 80;
 /// The students of a list.
 #[derive(Default)]
 pub(crate) struct Students {
-    /// The student of each row.
     pub(crate) all: Vec<Student>,
     /// A note that names the columns from which the students were read. `None` if all students are anonymous.
     pub(crate) origin: Option<Note>,
@@ -33,7 +32,6 @@ pub(crate) struct Students {
     pub(crate) notes: Vec<Note>,
     /// The columns that number the rows.
     pub(crate) counters: Vec<usize>,
-    /// The columns from which students were read.
     used_columns: BTreeSet<usize>,
 }
 
@@ -170,10 +168,7 @@ impl Students {
         let mut names: Vec<&Source<'_>> = titled.iter().filter(|source| source.field == Field::Name).collect();
         let has_repeated_title = member > 0 && !columns.subjects[column].is_empty();
         if has_repeated_title {
-            names = match names.get(member) {
-                Some(&member_name) => vec![member_name],
-                None => Vec::new(),
-            };
+            names = names.get(member).copied().into_iter().collect();
         }
         for row in &columns.sheet.rows {
             let mut student = Student { is_chosen: true, ..Student::default() };

@@ -31,12 +31,8 @@ pub(crate) fn is_student_title(title: &str) -> bool {
 
 /// Returns whether a sheet's header has a known title, or the title [`ID`].
 pub(crate) fn has_student_titles(sheet: &Sheet) -> bool {
-    sheet
-        .header
-        .iter()
-        .flat_map(|header| &header.cells)
-        .map(subject)
-        .any(|title| title == ID || is_student_title(&title))
+    let mut titles = sheet.header.iter().flat_map(|header| &header.cells).map(subject);
+    titles.any(|title| title == ID || is_student_title(&title))
 }
 
 /// Returns what a title asks for, in lower case: `student id` for `2. What is your student ID? (8 digits)`.

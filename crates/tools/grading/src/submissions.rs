@@ -36,7 +36,6 @@ pub struct Submission {
     cells: StringRecord,
     /// The columns in which its row may tell students apart: all but links, times, counters and placeholders.
     details: Vec<usize>,
-    /// Whether its workbook hides its row.
     pub(crate) is_hidden: bool,
     /// The link columns of its list, if it is [uncertain](Sheet::is_column_uncertain) which one is to be graded.
     pub(crate) rival_columns: Option<Arc<Text>>,
@@ -60,10 +59,6 @@ impl Submission {
             rival_columns: None,
             student: Student::default(),
         }
-    }
-
-    pub(crate) fn by(self, student: Student) -> Self {
-        Self { name: student.label(), student, ..self }
     }
 
     /// Returns the URL fragments of its links that hand in a whole assignment.
@@ -151,23 +146,19 @@ impl Sheet {
     fn layout_notes(&self) -> Vec<Note> {
         let hidden_lines: Vec<usize> = self.rows.iter().filter(|row| row.is_hidden).map(|row| row.line).collect();
         let hidden_columns: Vec<usize> = self.hidden_columns.range(..self.width()).copied().collect();
-        let mut notes = Vec::new();
-        for (key, lines) in
-            [("grading.sheet.above-header", &self.skipped_lines), ("grading.sheet.hidden-rows", &hidden_lines)]
-        {
-            if !lines.is_empty() {
-                let line = |line: &usize| self.locate(text!("grading.sheet.line", line = plain(line)));
-                notes.push(text!(key, lines = enumerate(lines.iter().map(line))).into());
-            }
-        }
-        for (key, columns) in
-            [("grading.sheet.feedback", &self.feedback_columns), ("grading.sheet.hidden-columns", &hidden_columns)]
-        {
-            if !columns.is_empty() {
-                notes.push(text!(key, columns = self.locate(self.describe(columns))).into());
-            }
-        }
-        notes
+        let line = |line: &usize| self.locate(text!("grading.sheet.line", line = plain(line)));
+        let about_lines =
+            |key, lines: &[usize]| (!lines.is_empty()).then(|| text!(key, lines = enumerate(lines.iter().map(line))));
+        let about_columns = |key, columns: &[usize]| {
+            (!columns.is_empty()).then(|| text!(key, columns = self.locate(self.describe(columns))))
+        };
+        let notes = [
+            about_lines("grading.sheet.above-header", &self.skipped_lines),
+            about_lines("grading.sheet.hidden-rows", &hidden_lines),
+            about_columns("grading.sheet.feedback", &self.feedback_columns),
+            about_columns("grading.sheet.hidden-columns", &hidden_columns),
+        ];
+        notes.into_iter().flatten().map(Note::from).collect()
     }
 }
 
@@ -237,10 +228,8 @@ fn submission(
     };
     let name: Vec<&str> = row.plain_cells(sheet).map(|(_, cell)| cell).collect();
     let is_detail = |(column, cell): &(usize, &str)| {
-        !sheet.link_columns.contains(column)
-            && !counters.contains(column)
-            && !is_incidental(cell)
-            && !is_placeholder(cell)
+        let is_link_or_counter = sheet.link_columns.contains(column) || counters.contains(column);
+        !is_link_or_counter && !is_incidental(cell) && !is_placeholder(cell)
     };
     Submission {
         place: format!("{file}:{}", row.line),

@@ -35,8 +35,11 @@ pub fn read_text(path: &Path) -> Result<String> {
     std::fs::read_to_string(path).with_context(|| format!("could not read {}", path.display()))
 }
 
-/// Creates or overwrites a file.
+/// Creates or overwrites a file, and creates its folder if necessary.
 pub fn write(path: &Path, bytes: &[u8]) -> Result<()> {
+    if let Some(folder) = path.parent() {
+        std::fs::create_dir_all(folder).with_context(|| format!("could not create {}", folder.display()))?;
+    }
     std::fs::write(path, bytes).with_context(|| format!("could not write {}", path.display()))
 }
 

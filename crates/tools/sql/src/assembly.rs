@@ -10,7 +10,7 @@ use crate::evidence::{has_rows, printed_level};
 use crate::placeholders;
 use crate::script::{SESSIONS_MAX, SETUP_CLIENT, Script, Statement};
 use crate::source::Source;
-use crate::translate::{Translated, Translation, exactness, translate};
+use crate::translate::{Translated, exactness, translate};
 use consistory_kernel::{ProcessId, Set};
 use consistory_scene::{Text, text};
 use consistory_session::SessionError;
@@ -47,7 +47,6 @@ pub(crate) struct Assembly {
     settings: Vec<Statement>,
     /// Quotations of the statements that were dropped because they change no result.
     left_out: Vec<String>,
-    /// The clients that have closed their connections.
     disconnected: Set<ProcessId>,
 }
 
@@ -57,21 +56,12 @@ impl Assembly {
         let mut tables = Tables::new(engine == Engine::MySql);
         let creation = language::Statement::Create(Schema::default().into());
         tables.accept(&creation).expect("the default table is valid");
-        let script = Script {
-            engine,
-            setup: Vec::new(),
-            statements: Vec::new(),
-            sessions: SESSIONS_MIN,
-            notes: Vec::new(),
-            has_timeout: false,
-            printed_level: None,
-        };
         Self {
             engine,
             creations: vec![Statement::implied(SETUP_CLIENT, creation)],
             tables,
             has_own_tables: false,
-            script,
+            script: Script { engine, sessions: SESSIONS_MIN, ..Script::default() },
             blocks: Blocks::new(engine, []),
             rows: 0,
             settings: Vec::new(),
@@ -115,7 +105,8 @@ impl Assembly {
             self.leave_out(source);
             return Ok(());
         }
-        let Translation { result, mut notes } = translate(source, self.engine, &self.tables)?;
+        let mut notes = Vec::new();
+        let result = translate(source, self.engine, &self.tables, &mut notes)?;
         // In `PostgreSQL`, the first query of a transaction takes the snapshot, even if it only selects a constant.
         // Anywhere else, a query like `SELECT 1` has no effect.
         let would_take_snapshot = session.is_some() && self.engine != Engine::MySql && self.awaits_first_query(client);
@@ -184,11 +175,7 @@ impl Assembly {
                 addition.apply(table);
                 self.define_tables()?;
             }
-            Translated::Drop(names) => {
-                for name in names {
-                    self.drop_table(&name, source)?;
-                }
-            }
+            Translated::Drop(names) => names.iter().try_for_each(|name| self.drop_table(name, source))?,
         }
         Ok(())
     }
@@ -232,7 +219,7 @@ impl Assembly {
     }
 
     /// Refuses the script if a result could depend on something that is only approximated, such as a collation.
-    pub(crate) fn check_exactness(&self) -> std::result::Result<(), Fault> {
+    pub(crate) fn check_exactness(&self) -> Result<(), Fault> {
         let setup = self.creations.iter().chain(&self.script.setup).map(|statement| (None, statement));
         let sessions = self.script.statements.iter().map(|statement| (Some(statement.client), statement));
         let all: Vec<_> = setup.chain(sessions).collect();

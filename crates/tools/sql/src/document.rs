@@ -108,13 +108,12 @@ impl Document {
 
     fn of(Schedule { setup, statements, doubt }: Schedule) -> Self {
         let mut document = Self::default();
+        let is_evidence =
+            |line: &str| paste::is_error(line) || paste::is_rule(line) || paste::selected_count(line).is_some();
         for Item { text, printed, .. } in setup {
             document.setup.extend([&text, ";\n"]);
             // Rows and errors are kept as evidence. A mere confirmation says nothing.
-            if printed
-                .lines()
-                .any(|line| paste::is_error(line) || paste::is_rule(line) || paste::selected_count(line).is_some())
-            {
+            if printed.lines().any(is_evidence) {
                 document.setup.extend([&printed, "\n"]);
             }
         }
@@ -128,7 +127,7 @@ impl Document {
     }
 
     /// Translates the document, without running it.
-    pub fn script(&self, engine: Engine) -> std::result::Result<Script, Fault> {
+    pub fn script(&self, engine: Engine) -> Result<Script, Fault> {
         if let Some(first) = self.unassigned.first() {
             return Err(Fault { place: Place::Unassigned, error: about("sql.unassigned", &first.text) });
         }

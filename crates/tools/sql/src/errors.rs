@@ -10,12 +10,13 @@ use std::fmt::Display;
 /// The greatest number of characters that an error quotes.
 const QUOTE_MAX: usize = 60;
 
-pub(crate) type Result<T> = std::result::Result<T, SessionError>;
+pub(crate) type Result<T, E = SessionError> = std::result::Result<T, E>;
 
 /// The database that a script is written for, and in whose words errors are reported.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Engine {
     /// `PostgreSQL`.
+    #[default]
     Postgres,
     /// `MySQL`.
     MySql,

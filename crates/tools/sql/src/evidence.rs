@@ -5,11 +5,9 @@ use crate::orders::LEVELS;
 use crate::paste::{begins_record, changed_count, is_error, is_rule, selected_count, verbs_of_tag};
 use crate::results::{ConsoleEntry, Response, describe};
 use crate::script::Statement;
+use crate::translate::SYSTEM_COLUMNS;
 use consistory_scene::{Arg, Text, text};
 use consistory_transactions::isolation::language;
-
-/// The columns that `PostgreSQL` adds to every table. The simulation leaves them out of a result.
-const SYSTEM_COLUMNS: [&str; 5] = ["xmin", "xmax", "cmin", "cmax", "ctid"];
 
 /// How a statement has ended on the server.
 enum Printed<'a> {

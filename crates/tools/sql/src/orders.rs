@@ -94,7 +94,6 @@ pub struct Orders {
     total: usize,
     has_added_commit: bool,
     results: Vec<LevelResult>,
-    /// The number of levels that have been started.
     started: usize,
     /// The stack of the depth-first search at the current level.
     pending: Vec<Prefix>,
@@ -106,19 +105,16 @@ impl Orders {
         let mut blocks = Blocks::new(script.engine, []);
         let mut statements = Vec::new();
         for statement in &script.statements {
-            match statement.typed {
+            let implied = |typed| Statement::implied(statement.client, typed);
+            statements.push(match statement.typed {
                 language::Statement::SetLevel(..) => continue,
-                language::Statement::Begin(Some(_)) => {
-                    statements.push(Statement::implied(statement.client, language::Statement::Begin(None)));
-                }
+                language::Statement::Begin(Some(_)) => implied(language::Statement::Begin(None)),
                 // Drop the timeout or cancellation, because in another order the lock may be released in time.
                 language::Statement::Query(ref query) if query.until.is_some() => {
-                    let without_timeout = Query { until: None, ..Query::clone(query) };
-                    statements
-                        .push(Statement::implied(statement.client, language::Statement::Query(without_timeout.into())));
+                    implied(language::Statement::Query(Query { until: None, ..Query::clone(query) }.into()))
                 }
-                _ => statements.push(statement.clone()),
-            }
+                _ => statement.clone(),
+            });
             // Let `blocks` track which transactions are open. The call's result is not needed here.
             blocks.record_and_needs_commit(statement.client, &statement.typed);
         }

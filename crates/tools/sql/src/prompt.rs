@@ -33,8 +33,7 @@ pub enum Submission {
 
 /// Returns the definitions of the open run's tables.
 fn tables(console: Console<'_>, engine: Engine) -> Tables {
-    let is_mysql = engine == Engine::MySql;
-    let mut tables = Tables::new(is_mysql);
+    let mut tables = Tables::new(engine == Engine::MySql);
     for creation in console.setup().iter().filter(|statement| !statement.uses_rows()) {
         // This cannot fail, because the run has already accepted the statement.
         let _ = tables.accept(creation);
@@ -85,7 +84,7 @@ fn edits(run: &LiveRun, client: ProcessId, text: &str) -> Result<Vec<EditCommand
         if !clients.contains(&client) {
             return Err(source.locate(about("sql.no_session", format!("T{}", client.0))));
         }
-        let Translated::Statement(statement) = translate(source, engine, &tables)?.result else {
+        let Translated::Statement(statement) = translate(source, engine, &tables, &mut Vec::new())? else {
             return Err(source.locate(about("sql.unsupported_statement", source.text())));
         };
         check(&mut tables, &statement, engine).map_err(|error| source.locate(error))?;

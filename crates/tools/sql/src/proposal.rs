@@ -8,10 +8,10 @@ use consistory_transactions::isolation::language::{
 };
 use std::rc::Rc;
 
-/// The minimum number of rows in a proposed table.
 const ROWS_MIN: usize = 2;
 
 /// A column, with the values that the statements use for it.
+#[derive(Default)]
 struct Column {
     name: Name,
     /// The values that a condition looks for with `=` or `IN`.
@@ -41,7 +41,7 @@ pub(crate) fn proposal(sources: &[Source], engine: Engine) -> String {
     let mut queries = Vec::new();
     let mut are_definitions_readable = true;
     for source in sources {
-        match translate(source, engine, &default_tables).map(|translation| translation.result) {
+        match translate(source, engine, &default_tables, &mut Vec::new()) {
             Ok(Translated::Create(table)) => created.push(table.name),
             Ok(Translated::Statement(Statement::Query(query))) => queries.push(query),
             Err(_) if is_definition(source) => are_definitions_readable = false,
@@ -90,15 +90,7 @@ impl Table {
             return &mut self.columns[position];
         }
         let position = if name.eq_ignore_ascii_case("id") { 0 } else { self.columns.len() };
-        let column = Column {
-            name: name.clone(),
-            sought: Vec::new(),
-            type_samples: Vec::new(),
-            inserted: Vec::new(),
-            is_time: false,
-            is_unique: false,
-        };
-        self.columns.insert(position, column);
+        self.columns.insert(position, Column { name: name.clone(), ..Column::default() });
         &mut self.columns[position]
     }
 

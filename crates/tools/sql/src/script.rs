@@ -35,7 +35,6 @@ pub struct Statement {
     pub text: String,
     /// The statement in the scenario language.
     pub operation: String,
-    /// The parsed statement.
     pub(crate) typed: language::Statement,
     /// What the user should know about how it was read.
     pub(crate) notes: Vec<Text>,
@@ -79,7 +78,7 @@ impl Statement {
 /// mark `either` says that it does not matter which session sends a statement, so an extra session sends it.
 ///
 /// The statements before the first mark are the setup, which runs as the transaction T0.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Script {
     pub(crate) engine: Engine,
     pub(crate) setup: Vec<Statement>,

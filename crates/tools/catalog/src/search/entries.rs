@@ -1,7 +1,7 @@
 //! Lists everything that can be found, from the static tables of this crate and of the gallery.
 
 use super::HitKind;
-use crate::{Bilingual, CHINESE_GLOSSARY, Card, ENGLISH_GLOSSARY, QUESTIONS, TOOLS, items, systems_of};
+use crate::{Bilingual, CHINESE_GLOSSARY, Card, ENGLISH_GLOSSARY, QUESTIONS, TOOLS, Term, items, systems_of};
 use consistory_protocol_api::Registry;
 use consistory_session::comparison::{comparisons, indistinguishable_pairs};
 use consistory_session::words::{Language, template};
@@ -87,14 +87,8 @@ pub(super) fn all() -> Vec<IndexEntry> {
     });
     let tools = TOOLS.iter().map(|tool| card(HitKind::Tool, tool));
     let questions = QUESTIONS.iter().map(|question| card(HitKind::Question, question));
-    protocols()
-        .chain(terms())
-        .chain(tools)
-        .chain(questions)
-        .chain(comparisons)
-        .chain(scenarios)
-        .chain(parameters())
-        .collect()
+    let entries = protocols().chain(terms()).chain(tools).chain(questions);
+    entries.chain(comparisons).chain(scenarios).chain(parameters()).collect()
 }
 
 pub(super) fn document(address: &'static str, [en, zh]: [[&'static str; 3]; 2]) -> IndexEntry {
@@ -150,9 +144,8 @@ fn parameters() -> impl Iterator<Item = IndexEntry> {
 /// Returns the names, in both languages, of the term that has a protocol's id.
 fn glossary_names(protocol: &'static str) -> impl Iterator<Item = &'static str> {
     let position = ENGLISH_GLOSSARY.binary_search_by_key(&protocol, |term| term.id).ok();
-    position
-        .into_iter()
-        .flat_map(|position| ENGLISH_GLOSSARY[position].names().chain(CHINESE_GLOSSARY[position].names()))
+    let terms = position.map(|position| [&ENGLISH_GLOSSARY[position], &CHINESE_GLOSSARY[position]]);
+    terms.into_iter().flatten().flat_map(Term::names)
 }
 
 fn translate(key: &'static str) -> Bilingual {

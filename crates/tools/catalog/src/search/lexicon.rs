@@ -20,77 +20,11 @@ const ENGLISH_FILLER: &str = "\
 ///
 /// Text is split wherever a filler occurs, so no filler may be part of a technical term. For example,
 /// 会 ("will") would split 会话 ("session").
-const CHINESE_FILLER: &[&str] = &[
-    "分布式",
-    "为什么",
-    "怎么样",
-    "怎么办",
-    "是不是",
-    "会不会",
-    "能不能",
-    "有没有",
-    "有什么",
-    "有哪些",
-    "哪几种",
-    "有可能",
-    "什么",
-    "算法",
-    "协议",
-    "问题",
-    "机制",
-    "原理",
-    "如何",
-    "怎么",
-    "怎样",
-    "哪些",
-    "哪里",
-    "是否",
-    "还是",
-    "应该",
-    "可以",
-    "需要",
-    "才能",
-    "到底",
-    "时候",
-    "以后",
-    "之间",
-    "区别",
-    "出现",
-    "导致",
-    "解决",
-    "保证",
-    "一个",
-    "我们",
-    "请问",
-    "请教",
-    "疑问",
-    "关于",
-    "理解",
-    "使用",
-    "进行",
-    "实现",
-    "情况",
-    "具体",
-    "除了",
-    "还有",
-    "引起",
-    "模式",
-    "如果",
-    "为啥",
-    "为何",
-    "这个",
-    "这种",
-    "一下",
-    "的",
-    "与",
-    "是",
-    "了",
-    "吗",
-    "呢",
-    "我",
-    "你",
-    "把",
-];
+const CHINESE_FILLER: &str = "\
+    分布式 为什么 怎么样 怎么办 是不是 会不会 能不能 有没有 有什么 有哪些 哪几种 有可能 什么 算法 协议 问题 机制 \
+    原理 如何 怎么 怎样 哪些 哪里 是否 还是 应该 可以 需要 才能 到底 时候 以后 之间 区别 出现 导致 解决 保证 \
+    一个 我们 请问 请教 疑问 关于 理解 使用 进行 实现 情况 具体 除了 还有 引起 模式 如果 为啥 为何 这个 这种 \
+    一下 的 与 是 了 吗 呢 我 你 把";
 
 /// Each string is a group of synonyms, separated by spaces. A Chinese synonym must have at most two characters, because
 /// the search index splits Chinese text into words of that length or less.
@@ -122,21 +56,22 @@ const SYNONYMS: &[&str] = &[
 
 /// Returns the Chinese filler word with which a text starts.
 pub(super) fn chinese_filler(text: &str) -> Option<&'static str> {
+    static ALL: LazyLock<Vec<&str>> = LazyLock::new(|| CHINESE_FILLER.split(' ').collect());
     static INITIALS: LazyLock<Vec<char>> =
-        LazyLock::new(|| CHINESE_FILLER.iter().filter_map(|filler| filler.chars().next()).collect());
+        LazyLock::new(|| ALL.iter().filter_map(|filler| filler.chars().next()).collect());
     // This function is called at every character of the indexed texts. For speed, scan the list only if some filler
     // starts with this character.
     let first = text.chars().next()?;
     if first.is_ascii() || !INITIALS.contains(&first) {
         return None;
     }
-    CHINESE_FILLER.iter().copied().find(|filler| text.starts_with(filler))
+    ALL.iter().copied().find(|filler| text.starts_with(filler))
 }
 
 /// Returns whether a word says little about what is sought.
 pub(super) fn is_filler(word: &str) -> bool {
     static ALL: LazyLock<HashSet<&str>> =
-        LazyLock::new(|| ENGLISH_FILLER.split(' ').chain(CHINESE_FILLER.iter().copied()).collect());
+        LazyLock::new(|| ENGLISH_FILLER.split(' ').chain(CHINESE_FILLER.split(' ')).collect());
     ALL.contains(word)
 }
 
@@ -154,7 +89,7 @@ mod tests {
 
     #[test]
     fn no_listed_word_is_split_into_several_words() {
-        for word in SYNONYMS.iter().flat_map(|group| group.split(' ')).chain(CHINESE_FILLER.iter().copied()) {
+        for word in SYNONYMS.iter().flat_map(|group| group.split(' ')).chain(CHINESE_FILLER.split(' ')) {
             assert_eq!(split(word), [word]);
         }
     }

@@ -91,7 +91,7 @@ impl std::error::Error for QueryTooLong {}
 /// use consistory_session::words::Language;
 /// # consistory_protocols::install();
 ///
-/// let index = Index::new();
+/// let index = Index::with_course(&[]);
 /// let hits = index.search("merkel tree", Language::Chinese).unwrap();
 /// assert_eq!(hits[0].title, "默克尔树");
 /// ```
@@ -101,19 +101,8 @@ pub struct Index {
     ranking: Ranking,
 }
 
-impl Default for Index {
-    fn default() -> Self {
-        Self::new()
-    }
-}
-
 impl Index {
-    /// Builds the index.
-    pub fn new() -> Self {
-        Self::with_course(&[])
-    }
-
-    /// Builds an index that also has the lessons and challenges of `consistory_course::OUTLINES`.
+    /// Builds the index, with the lessons and challenges of `consistory_course::OUTLINES`.
     pub fn with_course(outlines: &[(&'static str, [[&'static str; 3]; 2])]) -> Self {
         let mut entries = entries::all();
         entries.extend(outlines.iter().map(|(address, texts)| entries::document(address, *texts)));

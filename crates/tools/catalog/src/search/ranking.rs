@@ -79,7 +79,6 @@ struct Field {
 /// The words and names of all entries.
 #[derive(Debug)]
 pub(super) struct Ranking {
-    /// The kind of each entry.
     kinds: Vec<HitKind>,
     fields: Vec<Field>,
     /// Each word, and the fields that have it.

@@ -17,11 +17,8 @@ pub(super) fn fold(text: &str) -> String {
         _ if character.is_ascii() || is_chinese(character) => character,
         _ => character.to_lowercase().next().unwrap_or(character),
     };
-    text.chars()
-        .map(|character| fold_character(character).to_ascii_lowercase())
-        .collect::<String>()
-        .replace("'s", "")
-        .replace("'t", "")
+    let folded: String = text.chars().map(|character| fold_character(character).to_ascii_lowercase()).collect();
+    folded.replace("'s", "").replace("'t", "")
 }
 
 /// Returns the words of a [folded](fold) text.

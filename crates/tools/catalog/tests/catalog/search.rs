@@ -10,7 +10,7 @@ use consistory_session::{gallery, open};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-static INDEX: LazyLock<Index> = LazyLock::new(Index::new);
+static INDEX: LazyLock<Index> = LazyLock::new(|| Index::with_course(&[]));
 
 const LANGUAGES: [Language; 2] = [Language::English, Language::Chinese];
 

@@ -78,12 +78,14 @@ impl Challenge {
 
     /// Grades an attempt: the parameters of a design task, or else a list of actions.
     pub(crate) fn replay(&self, grader: &Grader, attempt: &str) -> Result<GradedRun, SessionError> {
-        let run = match &self.design {
-            Some(design) => grader.open_trial(&self.choice(grader, attempt)?, design.seeds[0])?,
-            None => self.attempt(grader, attempt)?,
-        };
-        let run: &dyn Session = &run;
-        grader.grade(&RunSource::Address(run.checked_link(ViewState::default(), codec())?))
+        grade_link(grader, &self.open_attempt(grader, attempt)?)
+    }
+
+    pub(super) fn open_attempt(&self, grader: &Grader, attempt: &str) -> Result<LiveRun, SessionError> {
+        match &self.design {
+            Some(design) => grader.open_trial(&self.choice(grader, attempt)?, design.seeds[0]),
+            None => self.attempt(grader, attempt),
+        }
     }
 
     /// Returns the score that an attempt gets when it is handed in.
@@ -111,6 +113,11 @@ impl Challenge {
         let feedback = if is_mistaken { self.feedback_on(&mut run, until.unwrap_or(0)) } else { None };
         Ok(Assessment { outcome, goals, findings, comment, feedback })
     }
+}
+
+/// Grades the share link of a run, as a learner would submit it.
+pub(super) fn grade_link(grader: &Grader, run: &dyn Session) -> Result<GradedRun, SessionError> {
+    grader.grade(&RunSource::Address(run.checked_link(ViewState::default(), codec())?))
 }
 
 /// Splits `at 120ms/2 crash n1` into its moment and its statement.

@@ -1,10 +1,11 @@
 //! Runs a challenge, to verify that its solutions pass and get no feedback, and that its near misses and doing nothing fail.
 
+use super::attempt::grade_link;
 use super::{Challenge, Example};
 use crate::markdown::problem;
-use consistory_grading::{CriteriaError, GradedRun, Grader, RunSource};
+use consistory_grading::{CriteriaError, GradedRun, Grader};
 use consistory_scene::{Text, text};
-use consistory_session::{Session, SessionError, ViewState, codec};
+use consistory_session::SessionError;
 
 impl Challenge {
     pub(crate) fn check(&self) -> Vec<SessionError> {
@@ -61,12 +62,8 @@ impl Challenge {
         code: &str,
         problems: &mut Vec<SessionError>,
     ) -> Result<GradedRun, SessionError> {
-        let mut run = match &self.design {
-            None => self.attempt(grader, code)?,
-            Some(design) => grader.open_trial(&self.choice(grader, code)?, design.seeds[0])?,
-        };
-        let link = (&run as &dyn Session).checked_link(ViewState::default(), codec())?;
-        let outcome = grader.grade(&RunSource::Address(link))?;
+        let mut run = self.open_attempt(grader, code)?;
+        let outcome = grade_link(grader, &run)?;
         let until = grader.criteria().until.unwrap_or(0);
         problems.extend(self.check_conditions(&mut run, until));
         if outcome.is_met()

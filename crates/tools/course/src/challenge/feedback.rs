@@ -1,5 +1,8 @@
 //! Feedback on a failed attempt at a challenge. The author writes a `feedback` block for each expected mistake: some
 //! `expect` conditions that recognise the mistake in a run, and an explanation for the learner.
+//!
+//! A near miss is an example attempt that narrowly fails the challenge, with a comment that explains the failure. A
+//! learner whose attempt goes the same way gets that comment.
 
 use super::Challenge;
 use super::attempt::timed;
@@ -7,9 +10,12 @@ use super::finding::{event_that_made_true, holds};
 use crate::markdown::{Html, problem};
 use consistory_grading::{Grader, expect};
 use consistory_kernel::{Moment, Time};
-use consistory_scene::{Arg, FeedLine, text};
+use consistory_scene::{Arg, FeedLine, Text, text};
 use consistory_session::scenario::spelling::{standard_statement, without_comment};
-use consistory_session::{LiveRun, SessionError};
+use consistory_session::{LiveRun, Session, SessionError};
+
+/// Runs with this many events or more are not compared.
+const EVENTS_MAX: usize = 5_000;
 
 /// The author's explanation of why an attempt has failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -137,4 +143,36 @@ impl Challenge {
     pub(super) fn mistake_in(&self, run: &mut LiveRun, until: Time) -> Option<&Mistake> {
         self.mistakes.iter().find(|mistake| mistake.is_made_in(run, until))
     }
+
+    /// Returns the comment of the near miss that has the same events as `run`, in the same order. The times of the
+    /// events may differ. This method moves the run's cursor.
+    ///
+    /// The comment describes how the near miss went. It might not fit a run that merely fails the same goals.
+    pub(super) fn comment_on(&self, grader: &Grader, run: &mut LiveRun) -> Option<String> {
+        let end = Moment::after(grader.criteria().until?);
+        let attempt_events = events(run, end)?;
+        // An example is either a solution or a near miss.
+        let is_solution = false;
+        let mut near_misses = self.examples(is_solution);
+        near_misses.find_map(|code| {
+            let comment = leading_comment(code)?;
+            let mut near_miss = self.attempt(grader, code).ok()?;
+            (events(&mut near_miss, end)? == attempt_events).then_some(comment)
+        })
+    }
+}
+
+/// Returns the comment lines at the start of an example's code, joined into one paragraph.
+fn leading_comment(code: &str) -> Option<String> {
+    let lines: Vec<&str> = code.lines().map_while(|line| line.trim().strip_prefix('#')).map(str::trim).collect();
+    let comment = lines.join(" ");
+    if comment.is_empty() { None } else { Some(comment) }
+}
+
+/// Returns every action, delivery, timeout and decision of a run, unless there are too many.
+fn events(run: &mut LiveRun, end: Moment) -> Option<Vec<Text>> {
+    run.seek(end);
+    let with_details = true;
+    let lines = run.feed(EVENTS_MAX, with_details);
+    (lines.len() < EVENTS_MAX).then(|| lines.into_iter().map(|line| line.text).collect())
 }

@@ -4,7 +4,6 @@ mod attempt;
 mod check;
 mod feedback;
 mod finding;
-mod near_miss;
 mod parse;
 mod quantity;
 mod template;
@@ -20,7 +19,7 @@ pub use finding::Finding;
 pub(crate) use finding::holds;
 
 /// A challenge.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Challenge {
     /// The title.
     pub title: String,
@@ -121,9 +120,7 @@ impl Challenge {
 
     /// Returns the grader of its submissions. It limits the length of a run, so that none takes long to grade.
     pub fn grader(&self) -> Result<Grader, SessionError> {
-        let mut criteria = self.criteria()?;
-        criteria.is_bounded = true;
-        Ok(Grader::new(criteria)?)
+        Ok(Grader::new(Criteria { is_bounded: true, ..self.criteria()? })?)
     }
 
     /// Opens the run before the learner has acted.

@@ -4,12 +4,11 @@ use super::feedback::{self, Mistake};
 use super::{Challenge, Example, Goal, Level};
 use crate::clip::append_at_line;
 use crate::markdown::{self, Block, Html, Remarks, Syntax, problem};
-use consistory_grading::{Kind, Limits};
+use consistory_grading::{Design, Kind};
 use consistory_scene::{Text, text};
 use consistory_session::SessionError;
 use consistory_session::words::args::plain;
 
-/// The maximum number of seeds of a design task.
 const SEEDS_MAX: usize = 20;
 /// The limit on each list in a challenge: goals, design parameters, values of a parameter, solutions plus near misses,
 /// feedback blocks, and conditions of a feedback block.
@@ -24,27 +23,11 @@ impl Challenge {
         remarks: Remarks,
         problems: &mut Vec<SessionError>,
     ) -> Self {
-        let mut challenge = Self {
-            title,
-            text: Html::default(),
-            level: Level::default(),
-            goals: Vec::new(),
-            hints: Vec::new(),
-            limits: Limits::default(),
-            par: None,
-            design: None,
-            has_cards_only: false,
-            script: String::new(),
-            line: 1,
-            examples: Vec::new(),
-            mistakes: Vec::new(),
-            remarks,
-        };
+        let mut challenge = Self { title, line: 1, remarks, ..Self::default() };
         for block in blocks {
             challenge.read(block, syntax, problems);
         }
-        let is_incomplete =
-            |design: &consistory_grading::Design| design.parameters.is_empty() || design.seeds.is_empty();
+        let is_incomplete = |design: &Design| design.parameters.is_empty() || design.seeds.is_empty();
         let conditions = challenge.mistakes.iter().map(|mistake| mistake.conditions.len());
         let lengths = [challenge.goals.len(), challenge.examples.len(), challenge.mistakes.len()];
         let is_too_long = conditions.chain(lengths).any(|length| length > ITEMS_MAX);
@@ -54,10 +37,8 @@ impl Challenge {
             (challenge.design.as_ref().is_some_and(is_incomplete), Text::key("course.problem.design")),
             (is_too_long, text!("course.problem.too-many-items", max = ITEMS_MAX)),
         ];
-        for (is_flawed, text) in flaws {
-            if is_flawed {
-                problems.push(problem(challenge.line, text));
-            }
+        for (_, text) in flaws.into_iter().filter(|(is_flawed, _)| *is_flawed) {
+            problems.push(problem(challenge.line, text));
         }
         challenge
     }
@@ -131,10 +112,8 @@ impl Challenge {
             ("allow", [_, ..]) => {
                 for id in listed() {
                     let known: Vec<&str> = Kind::ALL.iter().map(|kind| kind.id()).collect();
-                    let unknown = text!("course.problem.kind", kind = plain(id));
-                    self.limits
-                        .allow
-                        .push(Kind::from_id(id).ok_or_else(|| unknown.with("known", plain(known.join(", "))))?);
+                    let unknown = text!("course.problem.kind", kind = plain(id), known = known.join(", "));
+                    self.limits.allow.push(Kind::from_id(id).ok_or(unknown)?);
                 }
             }
             ("choose", [name, values @ ..]) if (1..=ITEMS_MAX).contains(&values.len()) => {

@@ -4,7 +4,6 @@ use super::rng::{Rng, require};
 use super::script::{Run, Script, joined};
 use super::wording::{choice, list, paragraph, shown, table};
 use super::{Exercise, Input, Part, Topic};
-use crate::clip::Staging;
 use consistory_kernel::ProcessId;
 use consistory_scene::{Text, text};
 use consistory_session::words::args;
@@ -55,14 +54,9 @@ pub(super) fn generate(random: &mut Rng) -> Option<Exercise> {
             let records = args::list(log.iter().map(|record| record.text()));
             [shown(ProcessId(id)), records.unwrap_or_else(|| text!("exercise.commit-recovery.record.none"))]
         };
-        Some(Exercise {
-            topic: Topic::CommitRecovery,
-            situation: vec![text!("exercise.commit-recovery.situation"), text!("exercise.commit-recovery.rules")],
-            given: table(["exercise.column.node", "exercise.column.log"], (0..).zip(&crash.logs).map(row)),
-            clip: crash.script.still(),
-            staging: Staging::default(),
-            parts,
-        })
+        let situation = vec![text!("exercise.commit-recovery.situation"), text!("exercise.commit-recovery.rules")];
+        let given = table(["exercise.column.node", "exercise.column.log"], (0..).zip(&crash.logs).map(row));
+        Some(Exercise::new(Topic::CommitRecovery, situation, given, crash.script.still(), parts))
     })
 }
 
@@ -162,13 +156,10 @@ impl Crash {
             (Outcome::Abort, "exercise.commit-recovery.option.abort"),
             (Outcome::Blocked, "exercise.commit-recovery.option.blocked"),
         ];
-        Some(Part {
-            question: text!("exercise.commit-recovery.question", restarted = list(restarted), node = node),
-            input: Input::One(options.map(option).into()),
-            explanation: paragraph([text!("exercise.commit-recovery.asks", node = node), reason]),
-            solution,
-            setting: None,
-        })
+        let question = text!("exercise.commit-recovery.question", restarted = list(restarted), node);
+        let input = Input::One(options.map(option).into());
+        let explanation = paragraph([text!("exercise.commit-recovery.asks", node), reason]);
+        Some(Part { question, input, explanation, solution, setting: None })
     }
 
     /// Explains the decision that `from` has sent.

@@ -5,7 +5,6 @@ use super::rng::Rng;
 use super::script::joined;
 use super::wording::{choice, list, paragraph};
 use super::{Exercise, Input, Part, Topic};
-use crate::clip::Staging;
 use consistory_scene::{Text, text};
 
 const EVENTS: usize = 10;
@@ -40,14 +39,9 @@ pub(super) fn generate(random: &mut Rng) -> Option<Exercise> {
         let execution = Execution::draw(random, Topic::Cuts, EVENTS)?;
         let mut cuts = random.shuffled(Cut::all(&execution).into_iter().filter(|cut| !cut.is_instant()));
         let part = |verdict: &Verdict| cuts.remove(cuts.iter().position(|cut| cut.verdict() == *verdict)?).part();
-        Some(Exercise {
-            topic: Topic::Cuts,
-            situation: vec![text!("exercise.cuts.situation"), text!("exercise.cuts.rules")],
-            given: execution.table(EVENTS),
-            clip: execution.script(EVENTS).still(),
-            staging: Staging::default(),
-            parts: wanted.iter().map(part).collect::<Option<_>>()?,
-        })
+        let parts = wanted.iter().map(part).collect::<Option<_>>()?;
+        let situation = vec![text!("exercise.cuts.situation"), text!("exercise.cuts.rules")];
+        Some(Exercise::new(Topic::Cuts, situation, execution.table(EVENTS), execution.script(EVENTS).still(), parts))
     })
 }
 
@@ -134,12 +128,9 @@ impl<'a> Cut<'a> {
         // The solution runs to the end, because the next part needs the whole diagram.
         let start = crossing.map_or(0, |(send, _)| send);
         let rest = joined(events[start..].iter().map(|event| &event.statements), "\n");
-        Some(Part {
-            question: text!("exercise.cuts.question", frontier = frontier),
-            input: Input::One(VERDICTS.map(option).into()),
-            explanation: paragraph([by_messages, by_vectors]),
-            solution: self.execution.script(start).play(&rest),
-            setting: None,
-        })
+        let solution = self.execution.script(start).play(&rest);
+        let question = text!("exercise.cuts.question", frontier);
+        let input = Input::One(VERDICTS.map(option).into());
+        Some(Part { question, input, explanation: paragraph([by_messages, by_vectors]), solution, setting: None })
     }
 }

@@ -31,21 +31,13 @@ pub(super) fn generate(random: &mut Rng) -> Option<Exercise> {
         let join = script.play(&format!("join {name}\nawait successor {name} {} within 1s", plain_name(successor)));
         let fill = script.play(&format!("await fingers {name} {} within 1s", ring.identifiers(&fingers)));
 
-        let members = ring.nodes().filter(|node| *node != joiner);
-        Some(Exercise {
-            topic: Topic::Fingers,
-            situation: vec![
-                ring.situation(),
-                text!("exercise.fingers.situation", node = joiner, id = id, bits = bits, size = ring.size()),
-            ],
-            given: table(
-                ["exercise.column.node", "exercise.column.identifier"],
-                members.map(|node| [shown(node), shown(ring.id(node))]),
-            ),
-            clip,
-            staging: Staging { selected: Some(name), ..Staging::default() },
-            parts: vec![successor_part(&ring, joiner, successor, join), table_part(&ring, joiner, &fingers, fill)],
-        })
+        let rows = ring.nodes().filter(|node| *node != joiner).map(|node| [shown(node), shown(ring.id(node))]);
+        let given = table(["exercise.column.node", "exercise.column.identifier"], rows);
+        let joining = text!("exercise.fingers.situation", node = joiner, id, bits, size = ring.size());
+        let situation = vec![ring.situation(), joining];
+        let staging = Staging { selected: Some(name), ..Staging::default() };
+        let parts = vec![successor_part(&ring, joiner, successor, join), table_part(&ring, joiner, &fingers, fill)];
+        Some(Exercise { topic: Topic::Fingers, situation, given, clip, staging, parts })
     })
 }
 
@@ -57,24 +49,15 @@ fn successor_part(ring: &Ring, joiner: ProcessId, successor: ProcessId, solution
         let why = if node == successor {
             explanation.clone()
         } else {
-            text!(
-                "exercise.fingers.farther",
-                id = id,
-                node = ring.named(node),
-                distance = distance(node),
-                successor = ring.named(successor),
-                least = distance(successor),
-            )
+            let (distance, least) = (distance(node), distance(successor));
+            let successor = ring.named(successor);
+            text!("exercise.fingers.farther", id, node = ring.named(node), distance, successor, least)
         };
         (node, choice(ring.named(node), node == successor, why))
     };
-    Part {
-        question: text!("exercise.fingers.successor.question", node = joiner),
-        input: Input::Node(ring.nodes().filter(|node| *node != joiner).map(option).collect()),
-        explanation,
-        solution,
-        setting: None,
-    }
+    let question = text!("exercise.fingers.successor.question", node = joiner);
+    let input = Input::Node(ring.nodes().filter(|node| *node != joiner).map(option).collect());
+    Part { question, input, explanation, solution, setting: None }
 }
 
 fn table_part(ring: &Ring, joiner: ProcessId, fingers: &[ProcessId], solution: Clip) -> Part {
@@ -89,11 +72,7 @@ fn table_part(ring: &Ring, joiner: ProcessId, fingers: &[ProcessId], solution: C
         };
         text!("exercise.fingers.row", row = row, sum = sum, finger = ring.id(finger))
     };
-    Part {
-        question: text!("exercise.fingers.table.question", node = joiner),
-        input: Input::Numbers(rows().map(field).collect()),
-        explanation: paragraph(rows().map(sentence)),
-        solution,
-        setting: None,
-    }
+    let question = text!("exercise.fingers.table.question", node = joiner);
+    let input = Input::Numbers(rows().map(field).collect());
+    Part { question, input, explanation: paragraph(rows().map(sentence)), solution, setting: None }
 }

@@ -5,7 +5,7 @@ use super::schedule::{Action, Schedule, Statement};
 use super::script::{Run, Script};
 use super::wording::{choice, paragraph, shown, table};
 use super::{Exercise, Input, Part, Topic};
-use crate::clip::{Clip, Staging};
+use crate::clip::Clip;
 use consistory_kernel::MS;
 use consistory_scene::{Text, text};
 
@@ -89,17 +89,12 @@ pub(super) fn generate(random: &mut Rng) -> Option<Exercise> {
             [shown(step), cell(1), cell(2)]
         };
         let [x, y] = schedule.initial;
-        Some(Exercise {
-            topic: Topic::Isolation,
-            situation: vec![text!("exercise.isolation.situation", x = x, y = y), text!("exercise.isolation.rules")],
-            given: table(
-                ["exercise.isolation.column.step", "exercise.isolation.column.t1", "exercise.isolation.column.t2"],
-                (Schedule::FIRST_STEP..).zip(schedule.earlier.iter().chain([&schedule.last])).map(row),
-            ),
-            clip: cases[chosen[0]].solution.start(),
-            staging: Staging::default(),
-            parts: chosen.iter().map(|index| cases[*index].part(&options)).collect::<Option<_>>()?,
-        })
+        let situation = vec![text!("exercise.isolation.situation", x, y), text!("exercise.isolation.rules")];
+        let header = ["exercise.isolation.column.step", "exercise.isolation.column.t1", "exercise.isolation.column.t2"];
+        let given =
+            table(header, (Schedule::FIRST_STEP..).zip(schedule.earlier.iter().chain([&schedule.last])).map(row));
+        let parts = chosen.iter().map(|index| cases[*index].part(&options)).collect::<Option<_>>()?;
+        Some(Exercise::new(Topic::Isolation, situation, given, cases[chosen[0]].solution.start(), parts))
     })
 }
 
@@ -193,19 +188,11 @@ impl<'a> Case<'a> {
             };
             choice(option.label(), option == self.outcome, objection.unwrap_or_else(|| reason.clone()))
         };
-        let engine = if self.engine == Engine::Postgres { "PostgreSQL" } else { "MySQL" };
-        Some(Part {
-            question: text!(
-                "exercise.isolation.question",
-                engine = engine.to_owned(),
-                level = text!(self.level.key()),
-                step = self.schedule.last_step()
-            ),
-            input: Input::One(options.iter().copied().map(option).collect()),
-            explanation: reason,
-            solution: self.solution.clone(),
-            setting: None,
-        })
+        let engine = if self.engine == Engine::Postgres { "PostgreSQL" } else { "MySQL" }.to_owned();
+        let level = text!(self.level.key());
+        let question = text!("exercise.isolation.question", engine, level, step = self.schedule.last_step());
+        let input = Input::One(options.iter().copied().map(option).collect());
+        Some(Part { question, input, explanation: reason, solution: self.solution.clone(), setting: None })
     }
 
     /// Explains the outcome that the run had.
@@ -264,11 +251,9 @@ impl<'a> Case<'a> {
     /// Returns the step in which the last statement's transaction takes its snapshot, if it keeps one.
     fn snapshot(&self) -> usize {
         let schedule = self.schedule;
-        let takes_snapshot =
-            |statement: &Statement| self.engine == Engine::Postgres || statement.action == Action::Read;
-        schedule
-            .step(|statement| statement.txn == schedule.last.txn && takes_snapshot(statement))
-            .unwrap_or(schedule.last_step())
+        let takes_snapshot = |action| self.engine == Engine::Postgres || action == Action::Read;
+        let step = schedule.step(|statement| statement.txn == schedule.last.txn && takes_snapshot(statement.action));
+        step.unwrap_or(schedule.last_step())
     }
 
     fn sentence(&self, key: &'static str) -> Text {

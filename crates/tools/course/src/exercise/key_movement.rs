@@ -4,7 +4,7 @@ use super::rng::{Rng, require};
 use super::script::{Run, Script, joined};
 use super::wording::{choice, letter, list, paragraph, shown, table};
 use super::{Exercise, Input, Part, Topic};
-use crate::clip::{Clip, Staging};
+use crate::clip::Clip;
 use consistory_kernel::ProcessId;
 use consistory_scene::{Text, text};
 
@@ -40,17 +40,11 @@ pub(super) fn generate(random: &mut Rng) -> Option<Exercise> {
         let leaver = random.pick(SERVERS.into_iter().filter(|server| *server != JOINER && load(server) >= 2))?;
         let leave = script.play(&format!("leave n{}\nawait placed within 2s", leaver.0));
         let shrunk = ring.holders(&leave)?;
-        Some(Exercise {
-            topic: Topic::KeyMovement,
-            situation: vec![
-                text!("exercise.key-movement.situation", last = SIZE - 1),
-                text!("exercise.key-movement.members", members = list(&SERVERS[..3]), joiner = JOINER),
-            ],
-            given: table(["exercise.column.server-or-key", "exercise.column.positions"], ring.rows()),
-            clip,
-            staging: Staging::default(),
-            parts: vec![ring.join_part(&before, &grown, join), ring.leave_part(leaver, &grown, &shrunk, leave)],
-        })
+        let members = text!("exercise.key-movement.members", members = list(&SERVERS[..3]), joiner = JOINER);
+        let situation = vec![text!("exercise.key-movement.situation", last = SIZE - 1), members];
+        let given = table(["exercise.column.server-or-key", "exercise.column.positions"], ring.rows());
+        let parts = vec![ring.join_part(&before, &grown, join), ring.leave_part(leaver, &grown, &shrunk, leave)];
+        Some(Exercise::new(Topic::KeyMovement, situation, given, clip, parts))
     })
 }
 
@@ -118,18 +112,11 @@ impl Ring {
             };
             choice(shown(self.keys[key].0), has_moved(&key), explanation)
         };
-        Part {
-            question: text!("exercise.key-movement.join.question", node = JOINER),
-            input: Input::Several((0..KEYS).map(option).collect()),
-            explanation: text!(
-                "exercise.key-movement.join.explanation",
-                node = JOINER,
-                positions = list(&self.servers[JOINER.index() - 1]),
-                keys = list((0..KEYS).filter(has_moved).map(|key| self.keys[key].0)),
-            ),
-            solution,
-            setting: None,
-        }
+        let question = text!("exercise.key-movement.join.question", node = JOINER);
+        let positions = list(&self.servers[JOINER.index() - 1]);
+        let keys = list((0..KEYS).filter(has_moved).map(|key| self.keys[key].0));
+        let explanation = text!("exercise.key-movement.join.explanation", node = JOINER, positions, keys);
+        Part { question, input: Input::Several((0..KEYS).map(option).collect()), explanation, solution, setting: None }
     }
 
     /// Asks for the servers that take over, because the diagram already shows which keys the leaving server has.
@@ -146,12 +133,9 @@ impl Ring {
             choice(shown(server), true, paragraph(received))
         };
         let introduction = text!("exercise.key-movement.leave.explanation", node = leaver, keys = &names);
-        Part {
-            question: text!("exercise.key-movement.leave.question", joiner = JOINER, node = leaver),
-            input: Input::Several(SERVERS.into_iter().filter(|id| *id != leaver).map(option).collect()),
-            explanation: paragraph([introduction].into_iter().chain(moved.iter().map(destination))),
-            solution,
-            setting: None,
-        }
+        let explanation = paragraph([introduction].into_iter().chain(moved.iter().map(destination)));
+        let question = text!("exercise.key-movement.leave.question", joiner = JOINER, node = leaver);
+        let input = Input::Several(SERVERS.into_iter().filter(|id| *id != leaver).map(option).collect());
+        Part { question, input, explanation, solution, setting: None }
     }
 }

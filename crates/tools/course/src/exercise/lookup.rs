@@ -51,18 +51,11 @@ pub(super) fn generate(random: &mut Rng) -> Option<Exercise> {
         }
         let row = |node: ProcessId| [shown(node), shown(ring.id(node)), shown(ring.identifiers(&tables[node.index()]))];
         let header = ["exercise.column.node", "exercise.column.identifier", "exercise.column.fingers"];
-        Some(Exercise {
-            topic: Topic::Lookup,
-            situation: vec![
-                ring.situation(),
-                text!("exercise.lookup.rules"),
-                text!("exercise.lookup.situation", node = ring.named(origin), key = key),
-            ],
-            given: table(header, ring.nodes().map(row)),
-            clip,
-            staging: Staging { selected: Some(plain_name(origin)), ..Staging::default() },
-            parts,
-        })
+        let start = text!("exercise.lookup.situation", node = ring.named(origin), key);
+        let situation = vec![ring.situation(), text!("exercise.lookup.rules"), start];
+        let given = table(header, ring.nodes().map(row));
+        let staging = Staging { selected: Some(plain_name(origin)), ..Staging::default() };
+        Some(Exercise { topic: Topic::Lookup, situation, given, clip, staging, parts })
     })
 }
 
@@ -86,13 +79,8 @@ impl Hop<'_> {
         } else {
             text!("exercise.lookup.question.next", step = number, key = self.key)
         };
-        Part {
-            question,
-            input: Input::Node(self.ring.nodes().map(option).collect()),
-            explanation: self.about(self.to),
-            solution,
-            setting: None,
-        }
+        let input = Input::Node(self.ring.nodes().map(option).collect());
+        Part { question, input, explanation: self.about(self.to), solution, setting: None }
     }
 
     /// Explains why a node is the next hop, or why it is not.
@@ -108,15 +96,8 @@ impl Hop<'_> {
             _ if ring.distance(own, ring.id(node)) > ring.distance(own, self.key) => "exercise.lookup.past-key",
             _ => "exercise.lookup.not-closest",
         };
-        text!(
-            sentence,
-            node = ring.named(node),
-            from = ring.named(self.from),
-            to = ring.named(self.to),
-            key = self.key,
-            own = own,
-            successor = ring.id(self.fingers[0]),
-            fingers = ring.identifiers(self.fingers),
-        )
+        let [node, from, to] = [node, self.from, self.to].map(|node| ring.named(node));
+        let (successor, fingers) = (ring.id(self.fingers[0]), ring.identifiers(self.fingers));
+        text!(sentence, node, from, to, key = self.key, own, successor, fingers)
     }
 }

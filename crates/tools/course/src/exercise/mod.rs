@@ -127,6 +127,11 @@ pub enum Response {
 }
 
 impl Exercise {
+    /// Creates an exercise whose run is shown with the protocol's usual diagram.
+    fn new(topic: Topic, situation: Vec<Text>, given: Table, clip: Clip, parts: Vec<Part>) -> Self {
+        Self { topic, situation, given, clip, staging: Staging::default(), parts }
+    }
+
     /// Returns what is shown with the solutions. During a lookup, the diagram chooses the finger table itself.
     pub fn solution_staging(&self) -> Staging {
         Staging {

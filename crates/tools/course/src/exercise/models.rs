@@ -144,21 +144,12 @@ fn exercise(plan: &[Operation], level: usize) -> Option<Exercise> {
     let deciding = options.iter().take(boundary + 1).skip(boundary.saturating_sub(1));
     let reasons = deciding.map(|option| option.explanation.clone());
     let explanation = paragraph(reasons.chain([Text::key(CONCLUSIONS[level])]));
-    Some(Exercise {
-        topic: Topic::Models,
-        situation: vec![text!("exercise.models.situation"), text!("exercise.models.rules")],
-        given: given(&observed)?,
-        clip: script.still(),
-        // The replicas only produce the history, and their diagram would point out the stale reads.
-        staging: Staging { has_history_only: true, ..Staging::default() },
-        parts: vec![Part {
-            question: text!("exercise.models.question"),
-            input: Input::Several(options),
-            explanation,
-            solution,
-            setting: None,
-        }],
-    })
+    let question = text!("exercise.models.question");
+    let parts = vec![Part { question, input: Input::Several(options), explanation, solution, setting: None }];
+    let situation = vec![text!("exercise.models.situation"), text!("exercise.models.rules")];
+    // The replicas only produce the history, and their diagram would point out the stale reads.
+    let staging = Staging { has_history_only: true, ..Staging::default() };
+    Some(Exercise { topic: Topic::Models, situation, given: given(&observed)?, clip: script.still(), staging, parts })
 }
 
 fn statement(operation: &Operation) -> String {

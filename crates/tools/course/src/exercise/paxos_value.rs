@@ -4,7 +4,6 @@ use super::rng::{Rng, require};
 use super::script::{Event, Run, Script, joined};
 use super::wording::{choice, list, paragraph, shown, table};
 use super::{Choice, Exercise, Input, Part, Topic};
-use crate::clip::Staging;
 use consistory_kernel::ProcessId;
 use consistory_scene::{Text, text};
 use std::collections::BTreeSet;
@@ -71,25 +70,17 @@ pub(super) fn generate(random: &mut Rng) -> Option<Exercise> {
         quorums.truncate(PARTS);
         let parts: Vec<Part> = random.shuffled(quorums).iter().map(|it| setting.part(it)).collect::<Option<_>>()?;
         require(parts.iter().any(|part| part.input.answer() != parts[0].input.answer()))?;
-        let Ballot { proposer, .. } = setting.ballot;
-        let started = setting.started("");
         let header = [
             "exercise.column.acceptor",
             "exercise.column.promised",
             "exercise.column.accepted",
             "exercise.column.value",
         ];
-        Some(Exercise {
-            topic: Topic::PaxosValue,
-            situation: vec![
-                text!("exercise.paxos-value.situation"),
-                text!("exercise.paxos-value.start", node = proposer, own = setting.own, ballot = setting.ballot.text()),
-            ],
-            given: table(header, setting.acceptors.iter().map(Acceptor::row)),
-            clip: started.still(),
-            staging: Staging::default(),
-            parts,
-        })
+        let given = table(header, setting.acceptors.iter().map(Acceptor::row));
+        let Setting { ballot, own, .. } = setting;
+        let start = text!("exercise.paxos-value.start", node = ballot.proposer, own, ballot = ballot.text());
+        let situation = vec![text!("exercise.paxos-value.situation"), start];
+        Some(Exercise::new(Topic::PaxosValue, situation, given, setting.started("").still(), parts))
     })
 }
 
@@ -228,13 +219,9 @@ impl Setting {
             let (ballot, value) = member.accepted?;
             Some(text!("exercise.paxos-value.report", node = member.id, value = value, ballot = ballot.text()))
         };
-        Some(Part {
-            question: text!("exercise.paxos-value.question", node = node, members = members),
-            input: Input::One(options),
-            explanation: paragraph(quorum.iter().filter_map(report).chain([explanation])),
-            solution,
-            setting: None,
-        })
+        let question = text!("exercise.paxos-value.question", node, members);
+        let explanation = paragraph(quorum.iter().filter_map(report).chain([explanation]));
+        Some(Part { question, input: Input::One(options), explanation, solution, setting: None })
     }
 
     /// Explains why a value is not proposed, given the ballot whose value is.

@@ -4,7 +4,7 @@ use super::rng::{Rng, require};
 use super::script::{Run, Script, joined, plain_name};
 use super::wording::{choice, list, shown, table};
 use super::{Exercise, Input, Part, Topic};
-use crate::clip::{Clip, Staging};
+use crate::clip::Clip;
 use consistory_kernel::ProcessId;
 use consistory_scene::{Text, text};
 
@@ -43,20 +43,11 @@ pub(super) fn generate(random: &mut Rng) -> Option<Exercise> {
             let state = if down.contains(&id) { "exercise.raft-election.down" } else { "exercise.raft-election.up" };
             [shown(id), Text::key(state), shown(joined(&logs[id.index()], " "))]
         };
-        Some(Exercise {
-            topic: Topic::RaftElection,
-            situation: vec![
-                text!("exercise.raft-election.situation", term = term),
-                text!("exercise.raft-election.rules"),
-            ],
-            given: table(
-                ["exercise.column.server", "exercise.column.state", "exercise.column.terms"],
-                SERVERS.map(row),
-            ),
-            clip: script.still(),
-            staging: Staging::default(),
-            parts: vec![votes_part(first, &up, &logs), winners_part(&elections, first.candidate)?],
-        })
+        let given =
+            table(["exercise.column.server", "exercise.column.state", "exercise.column.terms"], SERVERS.map(row));
+        let situation = vec![text!("exercise.raft-election.situation", term), text!("exercise.raft-election.rules")];
+        let parts = vec![votes_part(first, &up, &logs), winners_part(&elections, first.candidate)?];
+        Some(Exercise::new(Topic::RaftElection, situation, given, script.still(), parts))
     })
 }
 
@@ -133,19 +124,11 @@ fn votes_part(election: &Election, up: &[ProcessId], logs: &[Log]) -> Part {
         };
         choice(shown(voter), is_granted, explanation)
     };
-    Part {
-        question: text!("exercise.raft-election.votes.question", node = candidate),
-        input: Input::Several(up.iter().filter(|id| **id != candidate).map(option).collect()),
-        explanation: text!(
-            "exercise.raft-election.votes.explanation",
-            node = candidate,
-            term = term,
-            index = index,
-            result = election.result(),
-        ),
-        solution: election.clip.clone(),
-        setting: None,
-    }
+    let question = text!("exercise.raft-election.votes.question", node = candidate);
+    let input = Input::Several(up.iter().filter(|id| **id != candidate).map(option).collect());
+    let result = election.result();
+    let explanation = text!("exercise.raft-election.votes.explanation", node = candidate, term, index, result);
+    Part { question, input, explanation, solution: election.clip.clone(), setting: None }
 }
 
 /// Asks for all winners. The solution is the narrowest win of a server other than `seen`, if there is one.
@@ -153,15 +136,9 @@ fn winners_part(elections: &[Election], seen: ProcessId) -> Option<Part> {
     let winners = || elections.iter().filter(|election| election.is_won);
     let played = winners().min_by_key(|election| (election.candidate == seen, election.voters.len()))?;
     let option = |election: &Election| choice(shown(election.candidate), election.is_won, election.result());
-    Some(Part {
-        question: text!("exercise.raft-election.winners.question"),
-        input: Input::Several(elections.iter().map(option).collect()),
-        explanation: text!(
-            "exercise.raft-election.winners.explanation",
-            winners = list(winners().map(|election| election.candidate)),
-            result = played.result(),
-        ),
-        solution: played.clip.clone(),
-        setting: None,
-    })
+    let question = text!("exercise.raft-election.winners.question");
+    let input = Input::Several(elections.iter().map(option).collect());
+    let winners = list(winners().map(|election| election.candidate));
+    let explanation = text!("exercise.raft-election.winners.explanation", winners, result = played.result());
+    Some(Part { question, input, explanation, solution: played.clip.clone(), setting: None })
 }

@@ -32,7 +32,6 @@ impl Rng {
         self.between(0, 99) < percent
     }
 
-    /// Returns the items in a random order.
     pub(super) fn shuffled<T>(&mut self, items: impl IntoIterator<Item = T>) -> Vec<T> {
         let mut items: Vec<T> = items.into_iter().collect();
         for last in (1..items.len()).rev() {

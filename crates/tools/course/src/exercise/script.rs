@@ -2,9 +2,9 @@
 
 use super::Topic;
 use super::rng::require;
+use crate::challenge::holds;
 use crate::clip::Clip;
 use consistory_kernel::{Moment, ProcessId, Time};
-use consistory_protocol_api::Recording;
 use consistory_scene::{Arg, Card, Text};
 use consistory_session::{LiveRun, Session};
 
@@ -18,7 +18,6 @@ impl Script {
         Self(format!("protocol {}\nset {parameters}\n", topic.protocol()))
     }
 
-    /// Appends statements.
     pub(super) fn push(&mut self, statements: &str) {
         self.0.extend([statements, "\n"]);
     }
@@ -49,10 +48,6 @@ impl Run {
         &self.0
     }
 
-    pub(super) fn timeline(&self) -> &Recording {
-        self.0.timeline()
-    }
-
     /// Moves the cursor after the events of a time.
     pub(super) fn seek(&mut self, time: Time) {
         self.0.seek(Moment::after(time));
@@ -65,7 +60,7 @@ impl Run {
 
     /// Returns whether a condition of the scenario language holds.
     pub(super) fn holds(&self, condition: &str) -> bool {
-        matches!(consistory_grading::expect(self.timeline(), condition), Ok(None))
+        holds(&self.0, condition)
     }
 
     /// Returns `None` if the run has violated a property.

@@ -59,6 +59,15 @@ pub enum Topic {
     PlayPaxosCommit,
 }
 
+/// The facts about a topic. Its generator is not among them, so that naming a topic does not link it.
+struct Entry {
+    id: &'static str,
+    /// The translation key of its title.
+    title: &'static str,
+    protocol: &'static str,
+    parts_max: usize,
+}
+
 impl Topic {
     /// The kinds that belong to lessons: all but the [games](Self::games).
     pub const ALL: &[Self] = &[
@@ -91,19 +100,7 @@ impl Topic {
 
     /// Returns the id in a quiz's address, such as `vector-clocks`.
     pub fn id(self) -> &'static str {
-        match self {
-            Self::VectorClocks => "vector-clocks",
-            Self::Cuts => "cuts",
-            Self::Models => "models",
-            Self::PaxosValue => "paxos-value",
-            Self::RaftElection => "raft-election",
-            Self::CommitRecovery => "commit-recovery",
-            Self::KeyMovement => "key-movement",
-            Self::Fingers => "fingers",
-            Self::Lookup => "lookup",
-            Self::Isolation => "isolation",
-            _ => Game::of(self).map_or("", |game| game.id),
-        }
+        self.entry().id
     }
 
     /// Returns the kind with this id, in any letter case.
@@ -113,50 +110,43 @@ impl Topic {
 
     /// Returns the title.
     pub fn title(self) -> Text {
-        Text::key(match self {
-            Self::VectorClocks => "exercise.topic.vector-clocks",
-            Self::Cuts => "exercise.topic.cuts",
-            Self::Models => "exercise.topic.models",
-            Self::PaxosValue => "exercise.topic.paxos-value",
-            Self::RaftElection => "exercise.topic.raft-election",
-            Self::CommitRecovery => "exercise.topic.commit-recovery",
-            Self::KeyMovement => "exercise.topic.key-movement",
-            Self::Fingers => "exercise.topic.fingers",
-            Self::Lookup => "exercise.topic.lookup",
-            Self::Isolation => "exercise.topic.isolation",
-            _ => {
-                let protocol = find(self.protocol()).map(|item| item.protocol_title.clone());
-                return text!("game.title", protocol = protocol.unwrap_or_else(|| Text::plain(self.protocol())));
-            }
-        })
+        let Entry { title, protocol, .. } = self.entry();
+        if !self.is_game() {
+            return Text::key(title);
+        }
+        text!(
+            title,
+            protocol = find(protocol).map_or_else(|| Text::plain(protocol), |item| item.protocol_title.clone())
+        )
     }
 
     /// Returns the id of the protocol that its exercises run.
     pub fn protocol(self) -> &'static str {
-        match self {
-            Self::VectorClocks | Self::Cuts => "clocks",
-            Self::Models => "quorum-store",
-            Self::PaxosValue => "paxos",
-            Self::RaftElection => "raft",
-            Self::CommitRecovery => "two-phase-commit",
-            Self::KeyMovement => "placement",
-            Self::Fingers | Self::Lookup => "chord",
-            Self::Isolation => "isolation",
-            _ => Game::of(self).map_or("", |game| game.protocol),
-        }
+        self.entry().protocol
     }
 
     /// Returns the largest number of parts that an instance has.
     pub fn parts_max(self) -> usize {
+        self.entry().parts_max
+    }
+
+    fn entry(self) -> Entry {
+        let entry = |id, title, protocol, parts_max| Entry { id, title, protocol, parts_max };
         match self {
-            Self::Models => 1,
-            Self::RaftElection | Self::KeyMovement | Self::Fingers => 2,
-            Self::CommitRecovery => 3,
-            Self::Cuts => cuts::PARTS,
-            Self::PaxosValue => paxos_value::PARTS,
-            Self::Isolation => isolation::PARTS,
-            Self::VectorClocks | Self::Lookup => 5,
-            _ => game::DECISIONS_MAX,
+            Self::VectorClocks => entry("vector-clocks", "exercise.topic.vector-clocks", "clocks", 5),
+            Self::Cuts => entry("cuts", "exercise.topic.cuts", "clocks", cuts::PARTS),
+            Self::Models => entry("models", "exercise.topic.models", "quorum-store", 1),
+            Self::PaxosValue => entry("paxos-value", "exercise.topic.paxos-value", "paxos", paxos_value::PARTS),
+            Self::RaftElection => entry("raft-election", "exercise.topic.raft-election", "raft", 2),
+            Self::CommitRecovery => entry("commit-recovery", "exercise.topic.commit-recovery", "two-phase-commit", 3),
+            Self::KeyMovement => entry("key-movement", "exercise.topic.key-movement", "placement", 2),
+            Self::Fingers => entry("fingers", "exercise.topic.fingers", "chord", 2),
+            Self::Lookup => entry("lookup", "exercise.topic.lookup", "chord", 5),
+            Self::Isolation => entry("isolation", "exercise.topic.isolation", "isolation", isolation::PARTS),
+            _ => {
+                let game = Game::of(self).expect("every other topic is a game");
+                entry(game.id, "game.title", game.protocol, game::DECISIONS_MAX)
+            }
         }
     }
 

@@ -4,7 +4,6 @@ use super::execution::{Action, Execution, NODES, Vector, vector_text};
 use super::rng::{Rng, require};
 use super::wording::shown;
 use super::{Exercise, Field, Input, Part, Topic};
-use crate::clip::Staging;
 use consistory_kernel::ProcessId;
 use consistory_scene::text;
 
@@ -19,23 +18,16 @@ pub(super) fn generate(random: &mut Rng) -> Option<Exercise> {
         require(asked.len() >= 2 && asked.iter().any(|&(send, receive)| is_tricky(&execution, send, receive)))?;
         Some(execution)
     })?;
-    Some(Exercise {
-        topic: Topic::VectorClocks,
-        situation: vec![text!("exercise.vector-clocks.situation"), text!("exercise.vector-clocks.rules")],
-        given: execution.table(KNOWN),
-        clip: execution.script(KNOWN).still(),
-        // The protocol's diagram is a space-time diagram. The panel would also count boots and statements as events.
-        staging: Staging::default(),
-        parts: (KNOWN..EVENTS).map(|index| part(&execution, index)).collect(),
-    })
+    let situation = vec![text!("exercise.vector-clocks.situation"), text!("exercise.vector-clocks.rules")];
+    let parts = (KNOWN..EVENTS).map(|index| part(&execution, index)).collect();
+    // The protocol's diagram is a space-time diagram. The panel would also count boots and statements as events.
+    Some(Exercise::new(Topic::VectorClocks, situation, execution.table(KNOWN), execution.script(KNOWN).still(), parts))
 }
 
 /// Returns a node's clock before the event with this index.
 fn clock_before(execution: &Execution, index: usize, node: ProcessId) -> Vector {
-    execution.events[..index]
-        .iter()
-        .rfind(|event| event.node == node)
-        .map_or_else(Vector::default, |event| event.vector)
+    let latest = execution.events[..index].iter().rfind(|event| event.node == node);
+    latest.map_or_else(Vector::default, |event| event.vector)
 }
 
 /// Returns whether the sender's clock has advanced by the time a message arrives, or the message tells the receiver
@@ -55,20 +47,13 @@ fn part(execution: &Execution, index: usize) -> Part {
     let explanation = match event.action {
         Action::Local => text!("exercise.vector-clocks.local", node = node, before = before, after = after),
         Action::Send(_) => text!("exercise.vector-clocks.send", node = node, before = before, after = after),
-        Action::Receive(send) => text!(
-            "exercise.vector-clocks.receive",
-            node = node,
-            send = execution.events[send].name,
-            carried = vector_text(execution.events[send].vector),
-            before = before,
-            after = after,
-        ),
+        Action::Receive(send) => {
+            let send = &execution.events[send];
+            let carried = vector_text(send.vector);
+            text!("exercise.vector-clocks.receive", node, send = send.name, carried, before, after)
+        }
     };
-    Part {
-        question: text!("exercise.vector-clocks.question", event = event.name, node = node),
-        input: Input::Numbers(NODES.map(|id| Field { label: shown(id), value: event.vector[id.index()] }).into()),
-        explanation,
-        solution: execution.script(index).play(&event.statements),
-        setting: None,
-    }
+    let question = text!("exercise.vector-clocks.question", event = event.name, node);
+    let input = Input::Numbers(NODES.map(|id| Field { label: shown(id), value: event.vector[id.index()] }).into());
+    Part { question, input, explanation, solution: execution.script(index).play(&event.statements), setting: None }
 }

@@ -48,7 +48,6 @@ pub(super) fn table<const N: usize>(header: [&'static str; N], rows: impl IntoIt
     Table { header: header.map(Text::key).into(), rows: rows.into_iter().map(Vec::from).collect() }
 }
 
-/// Creates an option.
 pub(super) fn choice(label: Text, is_correct: bool, explanation: Text) -> Choice {
     Choice { label, is_correct, explanation, mistake: None }
 }

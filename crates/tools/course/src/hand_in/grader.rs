@@ -29,16 +29,15 @@ const URL_SHOWN_MAX: usize = 120;
 /// Grades the hand-ins of one assignment.
 pub struct HandInGrader {
     assignment: Assignment,
-    /// The items that are graded.
     items: Vec<Item>,
     /// What becomes of a claimed score that exceeds the work in a hand-in. Until this is set, such a row is undecided.
     pub claims: Option<Claims>,
 }
 
 /// An item of the assignment, ready to grade.
-struct Item {
-    index: usize,
-    title: Text,
+pub(super) struct Item {
+    pub(super) index: usize,
+    pub(super) title: Text,
     task: Task,
 }
 
@@ -110,18 +109,10 @@ impl HandInGrader {
         // If the test of one program has reached no verdict, the whole hand-in stays ungraded.
         let undecided_problem = programs.iter().find(|row| row.is_undecided).and_then(|row| row.outcome.clone().err());
         let tested_programs = programs.iter().flat_map(|row| row.programs.clone()).collect();
-        let mut row = match undecided_problem {
-            Some(problem) => {
-                let is_undecided = true;
-                Row::ungraded(submission, problem, is_undecided)
-            }
-            None => match self.results(submission, programs, &mut responses) {
-                Ok(results) => Row::of_items(submission, results),
-                Err(problem) => {
-                    let is_undecided = false;
-                    Row::ungraded(submission, problem, is_undecided)
-                }
-            },
+        let is_undecided = undecided_problem.is_some();
+        let mut row = match undecided_problem.map_or_else(|| self.results(submission, programs, &mut responses), Err) {
+            Ok(results) => Row::of_items(submission, results),
+            Err(problem) => Row::ungraded(submission, problem, is_undecided),
         };
         row.programs = tested_programs;
         GradedHandIn { row, responses }
@@ -156,7 +147,7 @@ impl HandInGrader {
                 (Task::Unread, _) => result.basis = Basis::Unread,
                 (Task::Lesson(text), _) if *work != Work::default() => {
                     let Ok(Document::Lesson(lesson)) = &Document::parse(text) else { continue };
-                    responses.extend(wrong_answers::in_lesson(item.index, &item.title, lesson, &work.lesson_record()));
+                    responses.extend(wrong_answers::in_lesson(item, lesson, &work.lesson_record()));
                     if hand_in.version == 1 && lesson.questions() == 0 {
                         result = result.reported(work.claim.share());
                     } else if !work.is_empty() {
@@ -167,7 +158,7 @@ impl HandInGrader {
                     let take = work.seed.as_ref().map_or_else(|| quiz.clone(), |seed| quiz.with_seed(seed));
                     let exercises = take.exercises()?;
                     let (first, is_shared) = (work.quiz.first_answers(), work.seed.is_none());
-                    responses.extend(wrong_answers::in_quiz(item.index, &item.title, &exercises, &first, is_shared));
+                    responses.extend(wrong_answers::in_quiz(item, &exercises, &first, is_shared));
                     let counts = work.seed.as_ref().is_none_or(|seed| self.counts_seed(hand_in.version, quiz, seed));
                     result = result.reported(if counts { mark(Key::Quiz(&exercises)) } else { 0.0 });
                     let key = if counts { "course.hand-in.seed" } else { "course.hand-in.wrong-seed" };
@@ -177,7 +168,7 @@ impl HandInGrader {
                 (Task::Challenge(challenge, grader), Some(attempt)) => {
                     let outcome = challenge.replay(grader, attempt);
                     if let Ok(outcome) = &outcome {
-                        responses.extend(wrong_answers::in_challenge(item.index, &item.title, challenge, outcome));
+                        responses.extend(wrong_answers::in_challenge(item, challenge, outcome));
                     }
                     result = result.replayed(outcome, |outcome| mark(Key::Run(Score::from(outcome))));
                 }

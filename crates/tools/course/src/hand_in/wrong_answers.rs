@@ -2,8 +2,9 @@
 //! challenge of the assignment.
 
 use super::GradedHandIn;
+use super::grader::Item;
 use crate::challenge::Challenge;
-use crate::exercise::{Exercise, Mistake, Part};
+use crate::exercise::{Exercise, Part};
 use crate::lesson::Lesson;
 use crate::progress::{LessonRecord, QuizRecord};
 use consistory_grading::GradedRun;
@@ -96,14 +97,14 @@ pub fn common_wrong_answers(hand_ins: &[GradedHandIn]) -> Vec<WrongAnswer> {
 
 impl WrongAnswer {
     /// Creates a wrong answer whose counts are still zero. [`common_wrong_answers`] fills them in.
-    fn new(item_index: usize, title: &Text, question: Text, given: Text) -> Self {
-        let title = title.clone();
-        Self { item: item_index + 1, title, question, given, expected: None, is_example: false, count: 0, asked: 0 }
+    fn new(item: &Item, question: Text, given: Text) -> Self {
+        let title = item.title.clone();
+        Self { item: item.index + 1, title, question, given, expected: None, is_example: false, count: 0, asked: 0 }
     }
 }
 
 /// Returns the first answers in a lesson.
-pub(super) fn in_lesson(item_index: usize, title: &Text, lesson: &Lesson, record: &LessonRecord) -> Vec<Response> {
+pub(super) fn in_lesson(item: &Item, lesson: &Lesson, record: &LessonRecord) -> Vec<Response> {
     let first = record.first_answers();
     let response = |step_index: usize| {
         let step = &lesson.steps[step_index];
@@ -112,27 +113,21 @@ pub(super) fn in_lesson(item_index: usize, title: &Text, lesson: &Lesson, record
         let right = question.answers.iter().find(|answer| answer.is_correct)?;
         let wrong = (!question.answers[chosen].is_correct).then(|| {
             let given = Text::plain(question.answers[chosen].label.to_plain());
-            let answer = WrongAnswer::new(item_index, title, Text::plain(question.prompt.to_plain()), given);
+            let answer = WrongAnswer::new(item, Text::plain(question.prompt.to_plain()), given);
             let expected = Some(Text::plain(right.label.to_plain()));
             KeyedAnswer { key: chosen.to_string(), answer: WrongAnswer { expected, ..answer } }
         });
-        Some(Response { question: QuestionId { item: item_index, name: step.id.clone() }, wrong })
+        Some(Response { question: QuestionId { item: item.index, name: step.id.clone() }, wrong })
     };
     (0..lesson.steps.len()).filter_map(response).collect()
 }
 
 /// Returns a response for each goal of a challenge. A goal that the attempt has missed counts as a wrong answer.
-pub(super) fn in_challenge(
-    item_index: usize,
-    title: &Text,
-    challenge: &Challenge,
-    outcome: &GradedRun,
-) -> Vec<Response> {
+pub(super) fn in_challenge(item: &Item, challenge: &Challenge, outcome: &GradedRun) -> Vec<Response> {
     let goals = challenge.goals.iter().zip(&outcome.goals).map(|(goal, result)| {
         let sentence = if goal.label.is_empty() { goal.expectation.clone() } else { goal.label.to_plain() };
-        let missed =
-            WrongAnswer::new(item_index, title, Text::plain(sentence), Text::key("course.hand-in.goal-missed"));
-        let question = QuestionId { item: item_index, name: goal.expectation.clone() };
+        let missed = WrongAnswer::new(item, Text::plain(sentence), Text::key("course.hand-in.goal-missed"));
+        let question = QuestionId { item: item.index, name: goal.expectation.clone() };
         Response { question, wrong: (!result.is_met).then(|| KeyedAnswer { key: String::new(), answer: missed }) }
     });
     goals.collect()
@@ -141,13 +136,7 @@ pub(super) fn in_challenge(
 /// Returns the responses in a quiz. `is_shared` says whether the whole class had the same exercises. If the exercises
 /// differed, all questions of the same [kind](kind_of) count as one question. All wrong answers to that question then
 /// count as the same mistake.
-pub(super) fn in_quiz(
-    item_index: usize,
-    title: &Text,
-    exercises: &[Exercise],
-    record: &QuizRecord,
-    is_shared: bool,
-) -> Vec<Response> {
+pub(super) fn in_quiz(item: &Item, exercises: &[Exercise], record: &QuizRecord, is_shared: bool) -> Vec<Response> {
     let mut responses = Vec::new();
     for (exercise_index, exercise) in exercises.iter().enumerate() {
         let names = LazyCell::new(|| exercise.clip.open_at_end().ok().map(|(run, _)| run.names()));
@@ -166,13 +155,12 @@ pub(super) fn in_quiz(
             };
             let right = part.input.answer();
             let wrong = (given != right).then(|| {
-                let answer =
-                    WrongAnswer::new(item_index, title, resolve(&part.question), resolve(&part.input.describe(&given)));
+                let answer = WrongAnswer::new(item, resolve(&part.question), resolve(&part.input.describe(&given)));
                 let expected = Some(resolve(&part.input.describe(&right)));
                 let key = if is_shared { format!("{given:?}") } else { String::new() };
                 KeyedAnswer { key, answer: WrongAnswer { expected, is_example: !is_shared, ..answer } }
             });
-            responses.push(Response { question: QuestionId { item: item_index, name }, wrong });
+            responses.push(Response { question: QuestionId { item: item.index, name }, wrong });
         }
     }
     responses
@@ -183,7 +171,7 @@ pub(super) fn in_quiz(
 fn kind_of(part: &Part) -> String {
     let choices = part.input.choices();
     // A mutant is the index of a disabled rule. If the options break several rules, use the rule with the lowest index.
-    let mutant = choices.iter().filter_map(|choice| choice.mistake.as_ref()).map(Mistake::mutant).min();
+    let mutant = choices.iter().filter_map(|choice| Some(choice.mistake.as_ref()?.mutant)).min();
     match mutant {
         Some(mutant) => format!("rule {mutant}"),
         // Only the questions of a game have a `setting`. The right answer identifies the branch.

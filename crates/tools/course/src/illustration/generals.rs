@@ -121,12 +121,8 @@ pub(super) fn draw(width: f64, translate: Translate<'_>) -> Schematic {
 fn frame_of_run(index: u8, is_wide: bool) -> Rect {
     if is_wide {
         let column_width = WIDE_WIDTH / 3.0;
-        return Rect::from_top_left(
-            MARGIN + f64::from(index) * column_width,
-            MARGIN,
-            column_width - 2.0 * MARGIN,
-            WIDE_FRAME_HEIGHT,
-        );
+        let left = MARGIN + f64::from(index) * column_width;
+        return Rect::from_top_left(left, MARGIN, column_width - 2.0 * MARGIN, WIDE_FRAME_HEIGHT);
     }
     let top = MARGIN + f64::from(index) * (NARROW_FRAME_HEIGHT + LINK_HEIGHT);
     Rect::from_top_left(MARGIN, top, NARROW_WIDTH - 2.0 * MARGIN, NARROW_FRAME_HEIGHT)

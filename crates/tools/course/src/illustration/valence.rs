@@ -171,12 +171,8 @@ impl Tree<'_> {
 
     /// Adds a sentence about a delivery to the figure's text alternative.
     fn describe(&mut self, key: &'static str, delivery: Delivery) {
-        let line = text!(
-            key,
-            before = self.name(delivery.before),
-            message = message_with_result(delivery),
-            after = self.name(delivery.after())
-        );
+        let (before, after) = (self.name(delivery.before), self.name(delivery.after()));
+        let line = text!(key, before, message = message_with_result(delivery), after);
         self.schematic.drawing.description.push((self.translate)(&line));
     }
 }

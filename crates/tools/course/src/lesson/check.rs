@@ -15,11 +15,8 @@ use consistory_session::{Overrides, SessionError, Source, open_run, scenario};
 
 impl Lesson {
     pub(crate) fn check(&self) -> Vec<SessionError> {
-        let mut problems: Vec<SessionError> = self
-            .runs
-            .iter()
-            .flat_map(|run| with_names(&run.script, run.check().unwrap_or_else(|problem| vec![problem])))
-            .collect();
+        let check_run = |run: &Run| with_names(&run.script, run.check().unwrap_or_else(|problem| vec![problem]));
+        let mut problems: Vec<SessionError> = self.runs.iter().flat_map(check_run).collect();
         for (line, sweep) in &self.sweeps {
             problems.extend(sweep.check_sweep().err().map(|error| error.at(*line, 1)));
         }
@@ -42,14 +39,12 @@ impl Lesson {
             {
                 refuse("course.problem.viewer", name);
             }
-            for name in step.staging.settings.iter().flatten().filter(|name| Control::named(&run, None, name).is_none())
-            {
+            for name in staging.settings.iter().flatten().filter(|name| Control::named(&run, None, name).is_none()) {
                 refuse("course.problem.settings", name);
             }
             let details: Vec<&str> = run.optional_details().collect();
             for name in staging.hidden.iter().filter(|name| !details.contains(&name.as_str())) {
-                let text = text!("course.problem.hide", name = plain(name));
-                problems.push(problem(step.line, text.with("details", plain(details.join(", ")))));
+                problems.push(problem(step.line, text!("course.problem.hide", name, details = details.join(", "))));
             }
         }
         problems
@@ -70,10 +65,8 @@ impl Step {
         let clip = self.whole_clip(None);
         let Ok((run, _)) = clip.open_at_end() else { return Vec::new() };
         let slider_problems = self.slider.iter().filter_map(|slider| slider.check(&clip));
-        with_names(
-            clip.script(),
-            slider_problems.chain(self.tasks.iter().filter_map(|task| task.check(self, &run))).collect(),
-        )
+        let task_problems = self.tasks.iter().filter_map(|task| task.check(self, &run));
+        with_names(clip.script(), slider_problems.chain(task_problems).collect())
     }
 }
 

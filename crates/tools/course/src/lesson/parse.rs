@@ -18,13 +18,11 @@ use std::ops::Range;
 const STEPS_MAX: usize = 100;
 /// The maximum number of sweeps, which the text `course.problem.sweep` repeats.
 const SWEEPS_MAX: usize = 10;
-/// The maximum number of tasks in a step.
 const TASKS_MAX: usize = 5;
 /// The labels of the blocks that belong to a step's figure, wherever they stand in its text.
 const FIGURE_LABELS: [&str; 4] = ["figure", "history", "slider", "task"];
 /// The run of a lesson that shows none. The page always holds a run, and has this protocol from the start.
 const UNSHOWN_RUN: &str = "protocol raft\n";
-/// The maximum length of a step's id.
 const ID_MAX: usize = 60;
 
 /// A clip whose run is still being read.
@@ -38,54 +36,19 @@ struct Cut {
 
 /// A step whose run is still being read.
 struct Draft {
-    id: String,
-    title: String,
-    line: u32,
-    text: Html,
+    /// The step, without its clips.
+    step: Step,
     cut: Option<Cut>,
-    staging: Staging,
-    /// The question, with the clip of its outcome if it is a prediction.
-    question: Option<(Question, Option<Cut>)>,
-    sweeps: Vec<Address>,
-    slider: Option<Slider>,
-    tasks: Vec<Task>,
-    has_statements: bool,
-    history_claims: Vec<(u32, String)>,
+    /// What is played once the question is answered, if that is a prediction.
+    outcome: Option<Cut>,
 }
 
 impl Draft {
     /// Returns the step, unless it has no run.
     fn finish(self, runs: &[Run]) -> Option<Step> {
-        let Self {
-            id,
-            title,
-            line,
-            text,
-            cut,
-            staging,
-            question,
-            sweeps,
-            slider,
-            tasks,
-            has_statements,
-            history_claims,
-        } = self;
         let clip = |Cut { run, played }| Clip::new(runs[run].script.clone(), played);
-        let question = question.map(|(question, cut)| Question { outcome: cut.map(clip), ..question });
-        Some(Step {
-            id,
-            title,
-            line,
-            text,
-            clip: clip(cut?),
-            staging,
-            question,
-            sweeps,
-            slider,
-            tasks,
-            has_statements,
-            history_claims,
-        })
+        let question = self.step.question.map(|question| Question { outcome: self.outcome.map(clip), ..question });
+        Some(Step { clip: clip(self.cut?), question, ..self.step })
     }
 }
 
@@ -147,8 +110,9 @@ impl Lesson {
                 break;
             }
             let draft = reader.step(index, &blocks[0], &blocks[1..]);
-            if drafts.iter().any(|other| other.id == draft.id) {
-                reader.problems.push(problem(draft.line, text!("course.problem.same-id", id = plain(&draft.id))));
+            let Step { id, line, .. } = &draft.step;
+            if drafts.iter().any(|other| other.step.id == *id) {
+                reader.problems.push(problem(*line, text!("course.problem.same-id", id)));
             }
             drafts.push(draft);
         }
@@ -193,67 +157,51 @@ impl Reader<'_> {
         let (before, after) = blocks.split_at(answer_list.as_ref().map_or(blocks.len(), |(index, _)| *index));
         // The heading directly above the list of answers is the question's prompt.
         let prompt = before.last().filter(|block| answer_list.is_some() && block.heading().is_some());
-        let mut staging = Staging::default();
+        let mut step = Step { id, title: title_of(heading), line: heading.line, ..Step::default() };
         let earlier_sweeps = self.sweeps.len();
         let introduction = if prompt.is_some() { &before[..before.len() - 1] } else { before };
-        let (text, cut) = self.part(introduction, &mut staging);
-        let cut = cut.or_else(|| self.end());
+        let cut = self.part(introduction, &mut step.text, &mut step.staging).or_else(|| self.end());
         if cut.is_none() && !blocks.iter().any(is_figure) {
             self.refuse(heading.line, "course.problem.no-scenario");
         }
-        let question = answer_list.map(|(_, items)| {
+        let mut outcome = None;
+        if let Some((_, items)) = answer_list {
             if prompt.is_none() {
                 self.refuse(after[0].line, "course.problem.no-prompt");
             }
-            let (conclusion, outcome) = self.part(&after[1..], &mut staging);
+            let mut conclusion = Html::default();
+            outcome = self.part(&after[1..], &mut conclusion, &mut step.staging);
             let answers = self.answers(after[0].line, items, outcome.is_some());
             let prompt = prompt.map(Block::inner).unwrap_or_default();
-            (Question { prompt, answers, outcome: None, conclusion }, outcome)
-        });
-        let history_claims = self.figure(blocks, &mut staging);
-        staging.has_cards_only = self.has_cards_only;
-        staging.hidden.clone_from(&self.hidden);
-        let sweeps = self.sweeps[earlier_sweeps..].iter().map(|(_, sweep)| sweep.clone()).collect();
-        let (slider, tasks) = self.controls(blocks, &staging);
-        let has_statements = blocks.iter().any(|block| block.fence("scenario").is_some());
-        let title = title_of(heading);
-        Draft {
-            id,
-            title,
-            line: heading.line,
-            text,
-            cut,
-            staging,
-            question,
-            sweeps,
-            slider,
-            tasks,
-            has_statements,
-            history_claims,
+            step.question = Some(Question { prompt, answers, outcome: None, conclusion });
         }
+        step.history_claims = self.figure(blocks, &mut step.staging);
+        step.staging.has_cards_only = self.has_cards_only;
+        step.staging.hidden.clone_from(&self.hidden);
+        step.sweeps = self.sweeps[earlier_sweeps..].iter().map(|(_, sweep)| sweep.clone()).collect();
+        step.has_statements = blocks.iter().any(|block| block.fence("scenario").is_some());
+        self.controls(blocks, &mut step);
+        Draft { step, cut, outcome }
     }
 
     /// Reads the slider and the tasks of a step whose statements have been read.
-    fn controls(&mut self, blocks: &[Block<'_>], staging: &Staging) -> (Option<Slider>, Vec<Task>) {
-        let mut slider = None;
-        let mut tasks = Vec::new();
+    fn controls(&mut self, blocks: &[Block<'_>], step: &mut Step) {
         for (index, block) in blocks.iter().filter(|block| block.fence("slider").is_some()).enumerate() {
             match self.runs.last() {
-                Some((script, _)) if staging.has_run() && index == 0 => match Slider::parse(block, script) {
-                    Ok(parsed) => slider = Some(parsed),
+                Some((script, _)) if step.staging.has_run() && index == 0 => match Slider::parse(block, script) {
+                    Ok(slider) => step.slider = Some(slider),
                     Err(problem) => self.problems.push(problem),
                 },
                 _ => self.misplaced_control(block.line),
             }
         }
         for block in blocks.iter().filter(|block| block.fence("task").is_some()) {
-            if staging.illustration.is_none() && tasks.len() < TASKS_MAX {
-                tasks.push(Task::parse(block, self.problems, &mut self.remarks));
+            if step.staging.illustration.is_none() && step.tasks.len() < TASKS_MAX {
+                step.tasks.push(Task::parse(block, self.problems, &mut self.remarks));
             } else {
                 self.misplaced_control(block.line);
             }
         }
-        (slider, tasks)
     }
 
     fn misplaced_control(&mut self, line: u32) {
@@ -289,7 +237,7 @@ impl Reader<'_> {
     /// Every step has a clip that opens, so a figure before the first run gets an empty clip of that run.
     fn give_clips_to_opening_figures(&mut self, drafts: &mut [Draft]) {
         let mut first = drafts.iter().find_map(|draft| draft.cut.clone());
-        for draft in drafts.iter_mut().filter(|draft| draft.cut.is_none() && !draft.staging.has_run()) {
+        for draft in drafts.iter_mut().filter(|draft| draft.cut.is_none() && !draft.step.staging.has_run()) {
             let Cut { run, played } = first.get_or_insert_with(|| {
                 self.runs.push((UNSHOWN_RUN.to_owned(), Vec::new()));
                 Cut { run: self.runs.len() - 1, played: 0..UNSHOWN_RUN.len() }
@@ -304,9 +252,8 @@ impl Reader<'_> {
         Some(Cut { run: self.runs.len() - 1, played: script.len()..script.len() })
     }
 
-    /// Reads the blocks before or after a question. Returns their text, and what their scenario blocks play.
-    fn part(&mut self, blocks: &[Block<'_>], staging: &mut Staging) -> (Html, Option<Cut>) {
-        let mut text = Html::default();
+    /// Reads the blocks before or after a question. Appends their text, and returns what their scenario blocks play.
+    fn part(&mut self, blocks: &[Block<'_>], text: &mut Html, staging: &mut Staging) -> Option<Cut> {
         let mut cut: Option<Cut> = None;
         for block in blocks {
             let Some(options) = block.fence("scenario") else {
@@ -350,7 +297,7 @@ impl Reader<'_> {
             let start = if is_skipped { added.end } else { cut.map_or(added.start, |earlier| earlier.played.start) };
             cut = Some(Cut { run, played: start.min(added.end)..added.end });
         }
-        (text, cut)
+        cut
     }
 
     fn sweep(&mut self, block: &Block<'_>) {
@@ -400,15 +347,14 @@ impl Reader<'_> {
         }
         let answer = |Item { line, is_ticked, label, expectation, rest }| {
             let is_correct = is_ticked == Some(true);
-            let flaws = [
-                (is_ticked.is_none() || label.is_empty(), "course.problem.checkbox"),
-                (!is_correct && rest.is_empty(), "course.problem.no-explanation"),
-                (is_correct && is_prediction && expectation.is_none(), "course.problem.no-expectation"),
-            ];
-            for (is_flawed, key) in flaws {
-                if is_flawed {
-                    self.refuse(line, key);
-                }
+            if is_ticked.is_none() || label.is_empty() {
+                self.refuse(line, "course.problem.checkbox");
+            }
+            if !is_correct && rest.is_empty() {
+                self.refuse(line, "course.problem.no-explanation");
+            }
+            if is_correct && is_prediction && expectation.is_none() {
+                self.refuse(line, "course.problem.no-expectation");
             }
             if let Some(((script, claims), expectation)) = self.runs.last_mut().zip(expectation.clone()) {
                 let after = u32::try_from(script.lines().count()).unwrap_or(u32::MAX);

@@ -7,7 +7,7 @@ use crate::markdown::{Block, problem};
 use consistory_scene::text;
 use consistory_session::SessionError;
 use consistory_session::scenario::spelling::without_comment;
-use consistory_session::words::args::{nested, plain};
+use consistory_session::words::args::plain;
 use std::ops::Range;
 
 /// The maximum number of values. Checking a lesson simulates the run once for each value.
@@ -80,8 +80,7 @@ impl Slider {
     pub(super) fn check(&self, clip: &Clip) -> Option<SessionError> {
         self.values.iter().enumerate().find_map(|(position, value)| {
             let error = self.apply(clip, position).open_at_end().err()?;
-            let text = text!("course.problem.slider-value", value = plain(value));
-            Some(problem(self.line, text.with("reason", nested(error.text))))
+            Some(problem(self.line, text!("course.problem.slider-value", value, reason = error.text)))
         })
     }
 }

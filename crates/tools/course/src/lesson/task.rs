@@ -119,19 +119,14 @@ impl Task {
             Ok(unmet) if unmet.is_empty() => Text::key("course.problem.task-done"),
             Ok(_) if self.solution.is_empty() => return None,
             Ok(_) => {
-                let reason = self.why_solution_fails(step)?;
+                let reason = match self.solve(step).and_then(|run| self.unmet(&run)) {
+                    Ok(unmet) => unmet.into_iter().next()?,
+                    Err(error) => error,
+                };
                 text!("course.problem.task-unsolved", reason = reason.text)
             }
         };
         Some(problem(self.line, text))
-    }
-
-    /// Performs the author's solution, and returns the reason why it fails. Returns `None` if the solution works.
-    fn why_solution_fails(&self, step: &Step) -> Option<SessionError> {
-        match self.solve(step).and_then(|run| self.unmet(&run)) {
-            Ok(unmet) => unmet.into_iter().next(),
-            Err(error) => Some(error),
-        }
     }
 
     /// Performs the author's solution, and returns the resulting run.
@@ -183,10 +178,8 @@ fn label_markup(block: &Block<'_>) -> Html {
 /// Returns whether the step shows the setting `name`, and that setting offers `value`.
 fn offers(step: &Step, run: &LiveRun, name: &str, value: &str) -> bool {
     let controls = step.staging.settings.iter().flat_map(|names| Control::chosen(run, None, names));
-    controls
-        .filter(|control| control.name == name)
-        .flat_map(|control| control.values)
-        .any(|offered| offered.text == value)
+    let mut values = controls.filter(|control| control.name == name).flat_map(|control| control.values);
+    values.any(|offered| offered.text == value)
 }
 
 /// Prepares a line of a `task` block for publication to students. An expectation stays, without its comment. Any other

@@ -6,7 +6,6 @@ use super::admonition::{Body, Opening};
 const TITLE: &str = "######";
 /// The class of that heading if the admonition is collapsed.
 pub(super) const COLLAPSED: &str = "collapsed";
-/// The maximum depth of nested admonitions.
 const DEPTH_MAX: usize = 8;
 
 /// An admonition whose end has not been reached.

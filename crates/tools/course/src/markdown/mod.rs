@@ -162,7 +162,6 @@ pub(crate) struct Item {
     pub(crate) rest: Html,
 }
 
-/// Returns a problem at a line.
 pub(crate) fn problem(line: u32, text: Text) -> SessionError {
     SessionError::new(text).at(line, 1)
 }
@@ -286,9 +285,8 @@ fn item(line: u32, events: &[Event<'_>]) -> Item {
     };
     // The checkbox may stand before or inside the first paragraph.
     let opening = events.iter().take_while(|event| is_paragraph(event) || matches!(event, Event::TaskListMarker(_)));
-    let is_ticked = opening
-        .clone()
-        .find_map(|event| if let Event::TaskListMarker(is_ticked) = event { Some(*is_ticked) } else { None });
+    let checkbox = |event: &Event<'_>| if let Event::TaskListMarker(is_on) = event { Some(*is_on) } else { None };
+    let is_ticked = opening.clone().find_map(checkbox);
     let events = &events[opening.count()..];
     let (label, rest) = events.split_at(events.iter().take_while(|event| is_inline(event)).count());
     let expected = |event: &Event<'_>| match event {

@@ -9,7 +9,6 @@ use math_core::{LatexError, LatexToMathML, MathDisplay};
 
 /// The tag that starts a placeholder. A placeholder contains a formula's TeX, including its dollar signs.
 const OPENING: &str = "<code class=\"math\">";
-/// The tag that ends a placeholder.
 const CLOSING: &str = "</code>";
 /// The maximum number of commands, groups, subscripts and superscripts in a formula. It limits the depth of the
 /// parser's recursion.

@@ -106,12 +106,8 @@ impl Scorer {
                     return self.in_quiz(quiz, takes, &blank, is_first);
                 }
                 if let Some(chosen) = chosen {
-                    return self.in_quiz(
-                        quiz,
-                        takes.filter(|(seed, ..)| Quiz::is_same_seed(seed, chosen)),
-                        &blank,
-                        true,
-                    );
+                    let chosen_takes = takes.filter(|(seed, ..)| Quiz::is_same_seed(seed, chosen));
+                    return self.in_quiz(quiz, chosen_takes, &blank, true);
                 }
                 if *kept == Grade::default() {
                     return Ok(Vec::new());

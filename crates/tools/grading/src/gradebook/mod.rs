@@ -79,21 +79,6 @@ struct Table {
     warnings: Vec<Note>,
 }
 
-/// Gives `points` to each student with a passing submission, and 0 to those whose submissions fail.
-///
-/// # Errors
-///
-/// Those of [`Export::write`].
-pub fn export(
-    rows: &[Row],
-    platform: Platform,
-    title: &str,
-    points: u32,
-    render: Render<'_>,
-) -> Result<Gradebook, Text> {
-    Export { title, points: Some(points), ..Export::new(platform) }.write(rows, render).map_err(|note| note.text)
-}
-
 impl Export<'_> {
     /// Returns the defaults for a platform.
     pub fn new(platform: Platform) -> Self {
@@ -116,8 +101,7 @@ impl Export<'_> {
             return Err(doubt);
         }
         if let Some(columns) = rows.iter().find_map(|row| row.submission.rival_columns.as_deref().cloned()) {
-            let text = text!("grading.gradebook.columns", columns);
-            return Err(Note::new(text, Remedy::Column));
+            return Err(Note::new(text!("grading.gradebook.columns", columns), Remedy::Column));
         }
         let roster = Roster::new(rows);
         // Moodle looks students up by a single column, such as the email address. Canvas needs no such choice.
@@ -171,8 +155,7 @@ impl Export<'_> {
         };
         let mut notes = vec![advice];
         if !omitted.is_empty() {
-            let text = text!("grading.gradebook.omitted", count = omitted.len());
-            notes.push(text.with("rows", reasons(omitted.into_iter())));
+            notes.push(text!("grading.gradebook.omitted", count = omitted.len(), rows = reasons(omitted.into_iter())));
         }
         let merged = entries.iter().filter(|entry| entry.rows.len() > 1).count();
         if merged > 0 {

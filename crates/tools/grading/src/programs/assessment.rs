@@ -8,7 +8,7 @@ use consistory_programs::{Challenge, Script, Test};
 use consistory_scene::{Arg, Text, text};
 use consistory_session::SessionError;
 use consistory_session::words::Language;
-use consistory_session::words::args::{nested, plain};
+use consistory_session::words::args::plain;
 use std::cell::Cell;
 
 /// The partial credit of a program, measured in stages of its challenge.
@@ -18,12 +18,6 @@ pub struct Credit {
     pub earned: usize,
     /// The number of all stages.
     pub stages: usize,
-}
-
-impl Credit {
-    pub(super) fn none(challenge: &Challenge) -> Self {
-        Self { earned: 0, stages: challenge.stages().len() }
-    }
 }
 
 /// Tests one program, stage by stage, until a run fails or all stages have passed.
@@ -72,14 +66,17 @@ impl Assessment {
     pub(super) fn failure(&self) -> Option<Text> {
         let trial = self.test.failed()?;
         let stage = self.test.failed_stage()?;
-        let text = text!(
-            if self.is_undecided() { "grading.program.no-verdict" } else { "grading.program.failed" },
-            number = self.stages_passed() + 1,
-            total = self.baseline.stages,
-            stage = Arg::Word(self.challenge.stage_title(stage).expect("every stage has a title")),
-            seed = plain(trial.options().seed())
-        );
-        Some(text.with("reason", nested(trial.failure.as_ref()?.text.clone())))
+        let key = if self.is_undecided() { "grading.program.no-verdict" } else { "grading.program.failed" };
+        let stage = Arg::Word(self.challenge.stage_title(stage).expect("every stage has a title"));
+        let (number, total) = (self.stages_passed() + 1, self.baseline.stages);
+        Some(text!(
+            key,
+            number,
+            total,
+            stage,
+            seed = plain(trial.options().seed()),
+            reason = &trial.failure.as_ref()?.text
+        ))
     }
 
     /// Returns whether some stages have passed, but not all. Only then does the credit depend on the baseline.
@@ -99,10 +96,8 @@ impl Baseline {
     /// Prepares the test.
     pub fn new(challenge: &Challenge, load: Load<'_>) -> Result<Self, SessionError> {
         let stages = challenge.stages();
-        Ok(Self {
-            test: challenge.test_by_goals(&load(&challenge.starter(Language::English))?, &stages),
-            stages: stages.len(),
-        })
+        let starter = load(&challenge.starter(Language::English))?;
+        Ok(Self { test: challenge.test_by_goals(&starter, &stages), stages: stages.len() })
     }
 
     /// Works until `is_due` says that time is up. Returns whether the test is finished.

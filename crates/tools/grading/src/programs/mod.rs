@@ -139,7 +139,8 @@ fn outcome(parts: &[Part]) -> GradedRun {
         let stages_passed = assessment.as_ref().map_or(0, Assessment::stages_passed);
         let goal =
             |stage| GoalResult { expected: format!("{} stage {stage}", challenge.id), is_met: stage <= stages_passed };
-        let credit = assessment.as_ref().map_or_else(|| Credit::none(challenge), Assessment::credit);
+        let no_credit = || Credit { earned: 0, stages: challenge.stages().len() };
+        let credit = assessment.as_ref().map_or_else(no_credit, Assessment::credit);
         outcome.goals.extend((1..=credit.stages).map(goal));
         outcome.earned += credit.earned;
         outcome.program_credits.push(credit);

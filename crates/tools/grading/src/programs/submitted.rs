@@ -11,7 +11,7 @@ use crate::{GradedRun, Submission};
 use consistory_programs::{Address, CHALLENGES, Challenge, Script};
 use consistory_scene::{Text, text};
 use consistory_session::SessionError;
-use consistory_session::words::args::{nested, plain};
+use consistory_session::words::args::plain;
 
 /// The characters that separate the words of a file's name.
 const SEPARATORS: [char; 4] = ['_', '-', ' ', '.'];
@@ -53,8 +53,8 @@ impl Submitted {
                     Some(text) => Script::decode(text.as_bytes()).map_err(|problem| problem.text),
                     None => Err(Text::key("grading.program.unread")),
                 };
-                let about_file = text!("grading.reason", subject = plain(name));
-                let source = source.map_err(|reason| SessionError::new(about_file.with("reason", nested(reason))));
+                let source =
+                    source.map_err(|reason| SessionError::new(text!("grading.reason", subject = name, reason)));
                 Candidate { challenge: named_in(name), source }
             }
         }
@@ -111,14 +111,8 @@ pub(super) fn sources(
         let mut matching = matching.map(|candidate| candidate.source.clone()).collect::<Result<Vec<_>, _>>()?;
         matching.dedup();
         let is_challenge_unclear = !matching.is_empty() && !has_own_program && challenges.len() > 1;
-        let problem = if is_challenge_unclear {
-            Some("grading.program.unnamed")
-        } else if matching.len() > 1 {
-            Some("grading.program.several")
-        } else {
-            None
-        };
-        if let Some(key) = problem {
+        if is_challenge_unclear || matching.len() > 1 {
+            let key = if is_challenge_unclear { "grading.program.unnamed" } else { "grading.program.several" };
             return Err(SessionError::new(in_challenge(challenge.title, text!(key, id = plain(challenge.id)))));
         }
         sources.push(matching.pop());
@@ -175,11 +169,7 @@ fn find_id(name: &str) -> Option<(&'static Challenge, usize)> {
         let start = words.rfind(&format!("-{}-", challenge.id))?;
         Some((challenge, start))
     });
-    matches.max_by_key(|(challenge, start)| {
-        let length = challenge.id.len();
-        let end = start + length;
-        (end, length)
-    })
+    matches.max_by_key(|(challenge, start)| (start + challenge.id.len(), challenge.id.len()))
 }
 
 /// Returns whether a path is that of a program.

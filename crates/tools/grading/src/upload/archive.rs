@@ -19,7 +19,8 @@ pub(super) struct Archive<'a> {
     zip: ZipArchive<Cursor<&'a [u8]>>,
     /// The path and the declared size of each entry.
     entries: Vec<(String, u64)>,
-    guessed_encoding: Option<&'static str>,
+    /// The name of the encoding of the paths, if it had to be guessed.
+    pub(super) guessed_encoding: Option<&'static str>,
 }
 
 impl<'a> Archive<'a> {
@@ -50,11 +51,6 @@ impl<'a> Archive<'a> {
             entries.push((name.replace('\\', "/"), entry.size()));
         }
         Ok(Some(Self { zip, entries, guessed_encoding }))
-    }
-
-    /// Returns the name of the encoding of the paths, if it had to be guessed.
-    pub(super) fn guessed_encoding(&self) -> Option<&'static str> {
-        self.guessed_encoding
     }
 
     /// Returns the declared size of all entries that [`Self::find`] can return.

@@ -15,7 +15,6 @@ pub(crate) const OTHER: &str = "https://c.example/#/p/raft/start?nodes=4";
 /// A link to a failing run.
 pub(crate) const FAIL: &str = "https://c.example/#/p/raft/start?latency=const:9s";
 
-/// A sheet of a workbook.
 pub(crate) struct Tab {
     pub(crate) name: &'static str,
     pub(crate) is_hidden: bool,

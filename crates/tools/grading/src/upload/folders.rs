@@ -105,13 +105,9 @@ fn propose_patterns(in_folders: &[&FileEntry<'_>], depth: usize, folders: &Owner
     let has_subfolders = in_folders.iter().any(|entry| is_in_folder(entry, depth + 1));
     let section_prefix = if has_subfolders { format!("{above}*/") } else { String::new() };
     let example = in_folders.iter().find(|entry| !is_skipped(entry, depth + 1)).unwrap_or(&in_folders[0]);
-    let text = text!(
-        "grading.files.unclear",
-        path = plain(example.path),
-        students = plain(format!("{above}{}/", pattern_field(folders))),
-        sections = plain(section_prefix + pattern_field(children))
-    );
-    Note::new(text, Remedy::StudentPattern)
+    let students = format!("{above}{}/", pattern_field(folders));
+    let sections = section_prefix + pattern_field(children);
+    Note::new(text!("grading.files.unclear", path = plain(example.path), students, sections), Remedy::StudentPattern)
 }
 
 /// Returns whether all the owners' names look like distinct ids. An id is an email address, or a name that contains

@@ -16,6 +16,7 @@ use std::ops::Range;
 const NAME_CHARS_MAX: usize = 60;
 
 /// A sheet of a workbook. The cells of a hidden sheet are not read.
+#[derive(Default)]
 pub(super) struct Grid {
     pub(super) name: String,
     pub(super) is_hidden: bool,
@@ -62,15 +63,7 @@ pub(super) enum Target {
 impl Grid {
     pub(super) fn new(name: &str, is_hidden: bool, budget: &mut Budget) -> Result<Self, SheetError> {
         budget.add_sheet()?;
-        Ok(Self {
-            name: format!("{name:.NAME_CHARS_MAX$}"),
-            is_hidden,
-            first_too_wide_line: None,
-            has_dropped_link: false,
-            lines: BTreeMap::new(),
-            merges: Vec::new(),
-            hidden_columns: BTreeSet::new(),
-        })
+        Ok(Self { name: format!("{name:.NAME_CHARS_MAX$}"), is_hidden, ..Self::default() })
     }
 
     /// Appends a text to a cell.

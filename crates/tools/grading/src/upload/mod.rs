@@ -39,13 +39,11 @@ pub const BYTES_MAX: usize = 128 << 20;
 pub const FILES_MAX: usize = 10_000;
 /// The maximum size of all that is read from a workbook, an archive or a folder.
 pub(crate) const UNPACKED_MAX: usize = 64 << 20;
-/// The maximum number of sheets.
 pub(crate) const SHEETS_MAX: usize = 1_000;
 /// The size above which a student's file is not read.
 const STUDENT_FILE_MAX: u64 = 1 << 20;
 /// The extensions of common attachments that are not text.
 const ATTACHMENTS: [&str; 9] = ["pdf", "doc", "docx", "odt", "pptx", "png", "jpg", "jpeg", "zip"];
-/// The extensions of lists.
 const LISTS: [&str; 4] = ["csv", "tsv", "xlsx", "ods"];
 
 /// A file's path within its folder, with `/` between the parts, and its content unless it was not read.
@@ -78,7 +76,7 @@ pub fn read(name: &str, bytes: &[u8], options: Options<'_>) -> Result<Upload, Sh
             return lists.into_upload(name, options);
         }
         let mut upload = read_files(name, &archive.files()?, options)?;
-        if let Some(encoding) = archive.guessed_encoding() {
+        if let Some(encoding) = archive.guessed_encoding {
             let text = text!("grading.files.encoding", encoding = plain(encoding));
             upload.notes.push(Note::new(text, Remedy::Encoding));
         }
@@ -171,12 +169,9 @@ impl Lists {
             sheet.choose_students(options)?;
             submissions.extend(sheet.submissions_with_notes(name, &mut self.notes));
         }
+        let upload = Upload::new(name, submissions, self.notes);
         let mut sheets = self.sheets.into_iter();
-        Ok(Upload {
-            sheet: sheets.next(),
-            further_sheets: sheets.collect(),
-            ..Upload::new(name, submissions, self.notes)
-        })
+        Ok(Upload { sheet: sheets.next(), further_sheets: sheets.collect(), ..upload })
     }
 }
 

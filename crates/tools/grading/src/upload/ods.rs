@@ -63,10 +63,8 @@ impl Reader {
             "table-column" => {
                 self.area.columns = following(&self.area.columns, tag.number("number-columns-repeated"));
                 if is_hidden(tag) {
-                    self.grids
-                        .last_mut()
-                        .ok_or(SheetError::Damaged)?
-                        .hide_columns(self.area.columns.clone(), budget)?;
+                    let grid = self.grids.last_mut().ok_or(SheetError::Damaged)?;
+                    grid.hide_columns(self.area.columns.clone(), budget)?;
                 }
             }
             "table-row" => {
@@ -97,10 +95,7 @@ impl Reader {
 
     fn end_cell(&mut self, budget: &mut Budget) -> Result<(), SheetError> {
         let Cell { text, number, targets, rows_spanned } = std::mem::take(&mut self.cell);
-        let text = match number {
-            Some(number) => shown_or_stored(&text, &number),
-            None => text,
-        };
+        let text = number.map(|number| shown_or_stored(&text, &number)).unwrap_or(text);
         let grid = self.grids.last_mut().ok_or(SheetError::Damaged)?;
         let Area { rows, columns } = &self.area;
         let is_blank = text.trim().is_empty() && targets.is_empty();

@@ -22,7 +22,6 @@ struct CanvasName<'a> {
     /// The whole name of the file or folder.
     whole: &'a str,
     student: &'a str,
-    /// The student's user id in Canvas.
     user: &'a str,
     /// The attachment's id. A page with a text or a link has none.
     attachment: Option<&'a str>,
@@ -169,19 +168,11 @@ fn are_from_canvas(names: &[CanvasName<'_>]) -> bool {
     let mut student_by_user_id = HashMap::new();
     let mut file_by_attachment_id = HashMap::new();
     // Each user id must go with one student's name, and each attachment id with one file.
-    for name in names {
-        let first_student = *student_by_user_id.entry(name.user).or_insert(name.student);
-        if first_student != name.student {
-            return false;
-        }
-        if let Some(id) = name.attachment {
-            let first_file = *file_by_attachment_id.entry(id).or_insert(name.whole);
-            if first_file != name.whole {
-                return false;
-            }
-        }
-    }
-    !names.iter().all(CanvasName::may_be_date)
+    let is_consistent = names.iter().all(|&CanvasName { whole, student, user, attachment }| {
+        *student_by_user_id.entry(user).or_insert(student) == student
+            && attachment.is_none_or(|id| *file_by_attachment_id.entry(id).or_insert(whole) == whole)
+    });
+    is_consistent && !names.iter().all(CanvasName::may_be_date)
 }
 
 impl<'a> CanvasName<'a> {

@@ -131,12 +131,8 @@ fn origins(groups: &[Group<'_>]) -> Vec<Note> {
     for Group { student, entries } in groups {
         let Some(origin) = student.origin.as_ref().filter(|origin| !seen.contains(origin)) else { continue };
         seen.push(origin);
-        let text = text!(
-            "grading.origin.example",
-            origin = origin.text.clone(),
-            path = plain(entries[0].path),
-            student = plain(student.label())
-        );
+        let path = plain(entries[0].path);
+        let text = text!("grading.origin.example", origin = &origin.text, path, student = student.label());
         notes.push(Note { text, remedy: origin.remedy });
     }
     notes
@@ -220,7 +216,9 @@ impl<'a> Group<'a> {
         };
         let link = if let Ok(RunSource::Address(link)) = &source { link.clone() } else { String::new() };
         let place = graded.or(unread).unwrap_or(self.entries[0]).path;
-        let mut submission = Submission::new(place.to_owned(), &link, source).by(self.student);
+        let mut submission = Submission::new(place.to_owned(), &link, source);
+        submission.name = self.student.label();
+        submission.student = self.student;
         submission.programs = self.entries.iter().flat_map(|entry| entry.programs()).collect();
         submission.assignment_links = hand_in_links(&joined);
         submission

@@ -90,9 +90,7 @@ pub(super) fn read(archive: &mut Archive<'_>, budget: &mut Budget) -> Result<Vec
                 let is_hidden = tag.get("state").is_some_and(|state| state != "visible");
                 sheets.push((Grid::new(&tag.get("name").unwrap_or_default(), is_hidden, budget)?, tag.get("id")));
             }
-            Node::Start("workbookPr", tag) if is_set(tag, "date1904") => {
-                epoch = Epoch::Year1904;
-            }
+            Node::Start("workbookPr", tag) if is_set(tag, "date1904") => epoch = Epoch::Year1904,
             _ => {}
         }
         Ok(())

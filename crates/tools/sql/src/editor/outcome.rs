@@ -14,7 +14,7 @@ use consistory_scene::Text;
 use consistory_session::{LiveRun, Overrides, Session, Source, open_run};
 use std::rc::Rc;
 
-type Translation = std::result::Result<Rc<Script>, Fault>;
+type Translation = Result<Rc<Script>, Fault>;
 
 /// The results of a worksheet, or the reason why it cannot run.
 pub struct ScriptOutcome {
@@ -84,11 +84,7 @@ impl ScriptOutcome {
         Ok(run)
     }
 
-    fn run(
-        worksheet: &Worksheet,
-        script: Rc<Script>,
-        overrides: &Overrides,
-    ) -> std::result::Result<(Self, LiveRun), Fault> {
+    fn run(worksheet: &Worksheet, script: Rc<Script>, overrides: &Overrides) -> Result<(Self, LiveRun), Fault> {
         let mut run = script.open(overrides)?.session;
         let report = Report::new(&script, &mut run)?;
         let mut lines = vec![LineOutcome::default(); worksheet.document.lines.len()];

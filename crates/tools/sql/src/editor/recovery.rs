@@ -53,14 +53,8 @@ impl Worksheet {
                 worksheet = Self { engine, is_inferred: attached.is_inferred && attached.engine == engine, ..attached };
                 let later = parsed(later.map_or(&[], |(_, later)| later));
                 // A prompt sends an empty transaction first if the tables have no rows.
-                let start = match &later[..] {
-                    [(_, Statement::Begin(None)), (_, Statement::Commit), ..]
-                        if worksheet.document.lines.is_empty() =>
-                    {
-                        2
-                    }
-                    _ => 0,
-                };
+                let is_empty_first = matches!(later[..], [(_, Statement::Begin(None)), (_, Statement::Commit), ..]);
+                let start = if is_empty_first && worksheet.document.lines.is_empty() { 2 } else { 0 };
                 worksheet.add_sent(run, &later[start..]);
                 return worksheet;
             }

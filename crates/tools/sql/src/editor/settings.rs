@@ -28,7 +28,7 @@ pub fn name_of(engine: Engine) -> Text {
 
 /// Returns the engine of a run.
 pub fn engine_of(session: &dyn Session) -> Engine {
-    engine_named(&value_of(session, ENGINE)).unwrap_or(Engine::Postgres)
+    engine_named(&value_of(session, ENGINE)).unwrap_or_default()
 }
 
 /// Returns whether a run has the user's own statements, rather than those of a scenario about an anomaly.

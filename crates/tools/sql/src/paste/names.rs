@@ -16,7 +16,6 @@ const ORDINALS: [[&str; 4]; 2] = [["first ", "second ", "third ", "fourth "], ["
 /// The characters that people draw around a name, as in `=== T1 ===`.
 const DECORATION: &str = "-=*#/|_~<>[]()【】";
 
-/// The name of a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Name {
     /// The session's number. This is `None` for `either`, which says that any session may send the statement.

@@ -22,7 +22,6 @@ pub(super) struct Prefix<'a> {
 
 impl<'a> Prefix<'a> {
     pub(super) fn read(line: &'a str, reading: &mut Reading) -> Self {
-        /// The greatest number of parts in a prefix.
         const PARTS_MAX: usize = 4;
         let mut prefix = Self { rest: line.trim(), ..Self::default() };
         for _ in 0..PARTS_MAX {

@@ -72,13 +72,10 @@ impl<'a> Prompt<'a> {
 /// Returns the offset of the `>` or `#` that would end a prompt at the start of a line.
 fn end_of_prompt(line: &str) -> Option<usize> {
     // A prompt is short, so only the start of the line is searched.
-    for (offset, sign) in head(line).match_indices(['>', '#']) {
-        // A `#` ends the prompts `shop=#` and `shop=*#`, but not the prompt `Terminal #1>`.
-        if sign == ">" || line[..offset].ends_with(['=', '*', '!', '?']) {
-            return Some(offset);
-        }
-    }
-    None
+    let mut signs = head(line).match_indices(['>', '#']);
+    // A `#` ends the prompts `shop=#` and `shop=*#`, but not the prompt `Terminal #1>`.
+    let (offset, _) = signs.find(|(offset, sign)| *sign == ">" || line[..*offset].ends_with(['=', '*', '!', '?']))?;
+    Some(offset)
 }
 
 /// Finds a session's name in a prompt such as `T1 mysql`, `mysql-A` or `[session 2] shop`.

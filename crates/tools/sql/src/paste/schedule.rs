@@ -25,7 +25,6 @@ pub(crate) enum Doubt {
     Other(SessionError),
 }
 
-/// The statements of a text.
 pub(crate) struct Schedule {
     pub(crate) setup: Vec<Item>,
     /// The other statements. Without a doubt, each has its session, and they are in the order in which they are sent.

@@ -32,6 +32,7 @@ struct Open {
     is_shown: bool,
 }
 
+#[derive(Default)]
 pub(super) struct Stream {
     engine: Engine,
     /// The session of all statements, if the stream is a column.
@@ -59,21 +60,7 @@ pub(super) struct Stream {
 
 impl Stream {
     pub(super) fn new(engine: Engine, column: Option<Name>) -> Self {
-        Self {
-            engine,
-            column,
-            open: None,
-            is_in_block_comment: false,
-            line: 0,
-            indent: None,
-            heading: None,
-            new_headings: Vec::new(),
-            step: None,
-            prompt: None,
-            last: None,
-            awaits_output: false,
-            on_line: Vec::new(),
-        }
+        Self { engine, column, ..Self::default() }
     }
 
     /// Returns whether a table of sessions may begin with the next line. It cannot within a statement or a comment, or

@@ -111,24 +111,15 @@ impl OtherPlan {
         // The first difference is described, unless a later one is an error that appears or disappears.
         let has_same_success = |own: &PlanOutcome, other: &PlanOutcome| own.is_error() == other.is_error();
         let (changed, own, other) = differences.min_by_key(|(_, own, other)| has_same_success(own, other))?;
-        let (name, sentence) = if index.is_empty() {
-            ("sql.plan.scan", "sql.plan.may_scan")
-        } else {
-            ("sql.plan.index", "sql.plan.may_use")
-        };
+        let name = if index.is_empty() { "sql.plan.scan" } else { "sql.plan.index" };
+        let sentence = if index.is_empty() { "sql.plan.may_scan" } else { "sql.plan.may_use" };
         let statements = match positions.len() {
             1 => Text::key("sql.plan.one"),
             several => text!("sql.plan.several", count = several),
         };
         let plan = text!(sentence, index = plain(&index), statements);
-        let text = text!(
-            "sql.plan.text",
-            plan,
-            sql = plain(quote(&changed.text)),
-            session = plain(changed.client.0),
-            other = other.text(),
-            own = own.text()
-        );
+        let (sql, session) = (quote(&changed.text), plain(changed.client.0));
+        let text = text!("sql.plan.text", plan, sql, session, other = other.text(), own = own.text());
         let hinted = with_hints(script, positions, &index);
         let mut replacements = positions.iter().map(|position| (*position, hinted.statements[*position].text.clone()));
         let (statement, sql) = replacements.next()?;

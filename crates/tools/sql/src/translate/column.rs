@@ -200,13 +200,8 @@ fn column_type(text: &str, engine: Engine) -> Option<ColumnType> {
     let (name, length) = bare_type.split_at(bare_type.find('(').unwrap_or(bare_type.len()));
     let length = length.replace(' ', "");
     // The number of fractional digits of the seconds in a time. The engines have different defaults.
-    let precision = if !length.is_empty() {
-        &length
-    } else if is_mysql {
-        "(0)"
-    } else {
-        "(6)"
-    };
+    let default_precision = if is_mysql { "(0)" } else { "(6)" };
+    let precision = if length.is_empty() { default_precision } else { &length };
     // The type in the canonical spelling that `ColumnType::parse` accepts.
     let canonical = match name {
         "serial" if is_mysql => "bigint-unsigned".to_owned(),

@@ -11,12 +11,11 @@ use sqlparser::ast::{
     UnaryOperator,
 };
 
-/// The columns that `PostgreSQL` adds to every table.
-const SYSTEM_COLUMNS: [&str; 5] = ["xmin", "xmax", "cmin", "cmax", "ctid"];
+/// The columns that `PostgreSQL` adds to every table. The simulation leaves them out of a result.
+pub(crate) const SYSTEM_COLUMNS: [&str; 5] = ["xmin", "xmax", "cmin", "cmax", "ctid"];
 /// The supported units of an interval, with their lengths in seconds. Months and years have no fixed length.
 const UNITS: [(&str, i64); 5] = [("second", 1), ("minute", 60), ("hour", 3_600), ("day", 86_400), ("week", 604_800)];
 
-/// The greatest number of digits in a number.
 const DIGITS_MAX: usize = 28;
 
 /// The names by which a statement refers to its rows.
@@ -46,7 +45,6 @@ fn negated_if(is_negated: bool, condition: Expression) -> Expression {
 }
 
 impl Scope {
-    /// Creates the scope of a statement on one table.
     pub(super) fn new(engine: Engine, table: &Name) -> Self {
         Self { engine, table_names: vec![table.clone()], proposed: None }
     }

@@ -11,6 +11,7 @@ mod session;
 mod table;
 mod tokens;
 
+pub(crate) use expression::SYSTEM_COLUMNS;
 pub(crate) use table::Addition;
 
 use crate::errors::{Engine, Result, about};
@@ -39,29 +40,15 @@ pub(crate) enum Translated {
     Global(Statement),
 }
 
-/// A translated statement.
-pub(crate) struct Translation {
-    pub(crate) result: Translated,
-    /// What the user should know about how the simulated statement differs from one on a real server.
-    pub(crate) notes: Vec<Text>,
-}
-
 /// Translates a statement. `tables` are needed to look up the type of a short statement's key, and the columns of a
-/// constraint that `ON CONFLICT` names.
-pub(crate) fn translate(source: &Source, engine: Engine, tables: &Tables) -> Result<Translation> {
-    let mut notes = Vec::new();
-    let words = tokens::Words::of(source);
-    let result = translate_source(source, &words, engine, tables, &mut notes).map_err(|error| source.locate(error))?;
-    Ok(Translation { result, notes })
+/// constraint that `ON CONFLICT` names. `notes` gets what the user should know about how the simulated statement
+/// differs from one on a real server.
+pub(crate) fn translate(source: &Source, engine: Engine, tables: &Tables, notes: &mut Vec<Text>) -> Result<Translated> {
+    translate_unlocated(source, engine, tables, notes).map_err(|error| source.locate(error))
 }
 
-fn translate_source(
-    source: &Source,
-    words: &tokens::Words,
-    engine: Engine,
-    tables: &Tables,
-    notes: &mut Vec<Text>,
-) -> Result<Translated> {
+fn translate_unlocated(source: &Source, engine: Engine, tables: &Tables, notes: &mut Vec<Text>) -> Result<Translated> {
+    let words = &tokens::Words::of(source);
     tokens::refuse_executable_comments(source, engine)?;
     if let Some(translated) = session::translate(words, source, engine, tables)? {
         return Ok(translated);

@@ -33,9 +33,8 @@ impl Target {
         scope.table_names.extend(alias.iter().map(|alias| alias.name.value.as_str().into()));
         let text = from.to_string();
         // Split a text such as `t FORCE INDEX (i)` into `t` and `i)`. Only a hint with a single index is supported.
-        let hint = [" FORCE INDEX (", " FORCE KEY (", " USE INDEX (", " USE KEY ("]
-            .into_iter()
-            .find_map(|start| text.split_once(start));
+        let starts = [" FORCE INDEX (", " FORCE KEY (", " USE INDEX (", " USE KEY ("];
+        let hint = starts.into_iter().find_map(|start| text.split_once(start));
         let index = hint.and_then(|(_, rest)| rest.strip_suffix(')')).filter(|index| !index.contains([',', ' ']));
         let without_hint = match hint {
             Some((before_hint, _)) if index.is_some() => before_hint,
@@ -113,10 +112,8 @@ pub(super) fn update(update: &ast::Update, engine: Engine) -> Result<Query> {
     let start = format!("UPDATE {} SET {}", update.table, listed(&update.assignments));
     let condition = update.selection.as_ref();
     let returning = update.returning.as_deref().unwrap_or_default();
-    require_only(
-        update,
-        &[start, final_clauses(condition, returning, &update.order_by, update.limit.as_ref())].join(" "),
-    )?;
+    let end = final_clauses(condition, returning, &update.order_by, update.limit.as_ref());
+    require_only(update, &format!("{start} {end}"))?;
     let target = Target::of(&update.table, engine)?;
     let verb = Verb::Update(assignments(&target.scope, &update.assignments)?);
     let selection = selection(&target.scope, condition, &update.order_by, &[], update.limit.as_ref())?;
@@ -129,10 +126,8 @@ pub(super) fn delete(delete: &ast::Delete, engine: Engine) -> Result<Query> {
     let from = from.first().ok_or_else(|| unsupported(delete))?;
     let condition = delete.selection.as_ref();
     let returning = delete.returning.as_deref().unwrap_or_default();
-    require_only(
-        delete,
-        &format!("DELETE FROM {from} {}", final_clauses(condition, returning, &delete.order_by, delete.limit.as_ref())),
-    )?;
+    let end = final_clauses(condition, returning, &delete.order_by, delete.limit.as_ref());
+    require_only(delete, &format!("DELETE FROM {from} {end}"))?;
     let target = Target::of(from, engine)?;
     let selection = selection(&target.scope, condition, &delete.order_by, &[], delete.limit.as_ref())?;
     let outputs = outputs(&target.scope, returning)?;
@@ -146,33 +141,23 @@ fn final_clauses(
     order: &[OrderByExpr],
     limit: Option<&Expr>,
 ) -> String {
-    let list_clause =
-        |keyword: &str, items: String| if items.is_empty() { String::new() } else { format!("{keyword} {items}") };
-    [
-        clause("WHERE", condition),
-        list_clause("RETURNING", listed(returning)),
-        list_clause("ORDER BY", listed(order)),
-        clause("LIMIT", limit),
-    ]
-    .join(" ")
+    let returning = clause("RETURNING", Some(listed(returning)).filter(|items| !items.is_empty()));
+    let order = clause("ORDER BY", Some(listed(order)).filter(|items| !items.is_empty()));
+    [clause("WHERE", condition), returning, order, clause("LIMIT", limit)].join(" ")
 }
 
 /// Translates an `INSERT`. `is_upsert` is set if it was written as `UPSERT`, which overwrites every column of a
 /// conflicting row.
 pub(super) fn insert(insert: &ast::Insert, engine: Engine, tables: &Tables, is_upsert: bool) -> Result<Query> {
     let TableObject::TableName(full_name) = &insert.table else { return Err(unsupported(insert)) };
-    let has_column_aliases = insert
-        .insert_alias
-        .as_ref()
-        .and_then(|alias| alias.col_aliases.as_ref())
-        .is_some_and(|names| !names.is_empty());
+    let column_aliases = insert.insert_alias.as_ref().and_then(|alias| alias.col_aliases.as_ref());
     let has_unsupported_clause = insert.or.is_some()
         || insert.overwrite
         || insert.by_name
         || insert.partitioned.is_some()
         || insert.overriding.is_some()
         || insert.output.is_some()
-        || has_column_aliases
+        || column_aliases.is_some_and(|names| !names.is_empty())
         || (insert.ignore && insert.on.is_some());
     if has_unsupported_clause {
         return Err(unsupported(insert));
@@ -188,12 +173,9 @@ pub(super) fn insert(insert: &ast::Insert, engine: Engine, tables: &Tables, is_u
         values.rows.iter().map(|written| row(&written.content)).collect::<Result<_>>()?
     } else {
         // This is `MySQL`'s form `INSERT INTO t SET k = 1, v = 2`.
-        let (names, values) = assignments(&scope, &insert.assignments)?
-            .into_iter()
-            .map(|Assignment { column, value }| (column, value))
-            .unzip();
-        columns = names;
-        vec![values]
+        let assigned = assignments(&scope, &insert.assignments)?;
+        columns = assigned.iter().map(|assignment| assignment.column.clone()).collect();
+        vec![assigned.into_iter().map(|assignment| assignment.value).collect()]
     };
     let outputs = outputs(&scope, insert.returning.as_deref().unwrap_or_default())?;
     scope.proposed = Some(match &insert.insert_alias {
@@ -205,34 +187,25 @@ pub(super) fn insert(insert: &ast::Insert, engine: Engine, tables: &Tables, is_u
         Some(on) => on_conflict(on, &scope, &|constraint| tables.columns_of_index(&table, constraint))?,
         None if is_upsert => {
             let all = definition.iter().flat_map(|definition| &definition.columns);
-            let assignments = all.map(|column| Assignment {
-                column: column.name.clone(),
-                value: Expression::Proposed(column.name.clone()),
-            });
-            OnConflict::Update { target: Vec::new(), assignments: assignments.collect(), condition: None }
+            let overwrite =
+                |name: &Name| Assignment { column: name.clone(), value: Expression::Proposed(name.clone()) };
+            let assignments = all.map(|column| overwrite(&column.name)).collect();
+            OnConflict::Update { target: Vec::new(), assignments, condition: None }
         }
         None if insert.replace_into => OnConflict::Replace,
         None if insert.ignore => OnConflict::Ignore,
         None => OnConflict::Fail,
     };
-    Ok(Query {
-        table,
-        verb: Verb::Insert(Insertion { columns, rows, on_conflict }),
-        selection: Selection::default(),
-        outputs,
-        until: None,
-    })
+    let verb = Verb::Insert(Insertion { columns, rows, on_conflict });
+    Ok(Query { table, verb, selection: Selection::default(), outputs, until: None })
 }
 
 /// Translates `ON CONFLICT` or `ON DUPLICATE KEY UPDATE`. `columns_of` returns the columns of a named constraint.
 fn on_conflict(on: &OnInsert, scope: &Scope, columns_of: &dyn Fn(&str) -> Option<Vec<Name>>) -> Result<OnConflict> {
     let conflict = match on {
         OnInsert::DuplicateKeyUpdate(list) => {
-            return Ok(OnConflict::Update {
-                target: Vec::new(),
-                assignments: assignments(scope, list)?,
-                condition: None,
-            });
+            let assignments = assignments(scope, list)?;
+            return Ok(OnConflict::Update { target: Vec::new(), assignments, condition: None });
         }
         OnInsert::OnConflict(conflict) => conflict,
         _ => return Err(unsupported(on)),
@@ -276,10 +249,8 @@ fn selection(
 ) -> Result<Selection> {
     let mut order = Vec::new();
     for term in terms {
-        if term.options.nulls_first.is_some()
-            || term.with_fill.is_some()
-            || matches!(term.options.sort, Some(OrderBySort::Using(_)))
-        {
+        let has_operator = matches!(term.options.sort, Some(OrderBySort::Using(_)));
+        if term.options.nulls_first.is_some() || term.with_fill.is_some() || has_operator {
             return Err(unsupported(term));
         }
         let item = find_item(items, &term.expr.to_string());
@@ -293,28 +264,19 @@ fn selection(
         }
         order.push(Order { value, is_descending: term.options.sort == Some(OrderBySort::Desc) });
     }
-    Ok(Selection {
-        index: None,
-        condition: scope.optional_expression(condition)?,
-        order,
-        limit: count(limit)?,
-        offset: 0,
-    })
+    let condition = scope.optional_expression(condition)?;
+    Ok(Selection { condition, order, limit: count(limit)?, ..Selection::default() })
 }
 
 /// Returns the expression of the `SELECT` item that `reference` names: by its alias, or by its position from 1.
 fn find_item<'a>(items: &'a [SelectItem], reference: &str) -> Option<&'a Expr> {
-    for (index, item) in items.iter().enumerate() {
-        let is_at_position = (index + 1).to_string() == reference;
-        match item {
-            SelectItem::ExprWithAlias { expr, alias } if alias.to_string() == reference => return Some(expr),
-            SelectItem::ExprWithAlias { expr, .. } | SelectItem::UnnamedExpr(expr) if is_at_position => {
-                return Some(expr);
-            }
-            _ => {}
+    (1_usize..).zip(items).find_map(|(position, item)| match item {
+        SelectItem::ExprWithAlias { expr, alias } if alias.to_string() == reference => Some(expr),
+        SelectItem::ExprWithAlias { expr, .. } | SelectItem::UnnamedExpr(expr) if position.to_string() == reference => {
+            Some(expr)
         }
-    }
-    None
+        _ => None,
+    })
 }
 
 /// Reads the number of a `LIMIT`, `OFFSET` or `FETCH`.

@@ -92,7 +92,7 @@ pub(super) fn translate(words: &Words, source: &Source, engine: Engine, tables: 
         }
         return Ok(Some(Translated::Administrative));
     }
-    if let Some(is_enabled) = timeout_setting(source) {
+    if let Some(is_enabled) = timeout_setting(source, words) {
         return Ok(Some(if is_enabled { Translated::Timeout } else { Translated::Irrelevant }));
     }
     if words.list.join(" ") == "start transaction with consistent snapshot" {
@@ -112,11 +112,10 @@ pub(super) fn global_if_written(statement: Statement, words: &Words) -> Translat
 
 /// Recognises a statement such as `SET lock_timeout = '2s'`, and returns whether its value is a timeout. `DEFAULT` is
 /// none, and neither is a zero in `PostgreSQL`.
-fn timeout_setting(source: &Source) -> Option<bool> {
+fn timeout_setting(source: &Source, words: &Words) -> Option<bool> {
     if source.verb() != "set" {
         return None;
     }
-    let words = Words::of(source);
     // The variable is at most the fourth token. The longest form has the tokens `SET`, `@@session`, `.` and the name.
     let is_named = |variable: &&str| words.list.iter().take(4).any(|word| word.trim_start_matches('@') == *variable);
     let variable = TIMEOUTS.into_iter().find(is_named)?;

@@ -105,10 +105,8 @@ pub(super) fn create(create: &CreateTable, engine: Engine) -> Result<TableDefini
     let parts: Vec<String> =
         columns.iter().map(ToString::to_string).chain(constraints.iter().map(ToString::to_string)).collect();
     let if_not_exists = if create.if_not_exists { "IF NOT EXISTS" } else { "" };
-    require_only(
-        create,
-        &format!("CREATE TABLE {if_not_exists} {} ({}) {table_options}", create.name, listed(&parts)),
-    )?;
+    let supported = format!("CREATE TABLE {if_not_exists} {} ({}) {table_options}", create.name, listed(&parts));
+    require_only(create, &supported)?;
     let mut table = TableDefinition::new(name(&create.name)?);
     let collation = read_options(&table_options.to_string(), &mut table)?;
     let mut addition = Addition::new(table.name.clone());
@@ -154,11 +152,8 @@ fn read_options(options: &str, table: &mut TableDefinition) -> Result<String> {
 pub(super) fn index(index: &CreateIndex) -> Result<Addition> {
     require_plain(index)?;
     let kind = if index.unique { IndexKind::Unique } else { IndexKind::Plain };
-    let definition = IndexDefinition {
-        name: index.name.as_ref().map(name).transpose()?,
-        kind,
-        columns: index_columns(&index.columns)?,
-    };
+    let index_name = index.name.as_ref().map(name).transpose()?;
+    let definition = IndexDefinition { name: index_name, kind, columns: index_columns(&index.columns)? };
     Ok(Addition { indexes: vec![definition], ..Addition::new(name(&index.table_name)?) })
 }
 

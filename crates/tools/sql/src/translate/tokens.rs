@@ -11,7 +11,6 @@ use sqlparser::tokenizer::{Token, TokenWithSpan, Whitespace};
 
 /// The maximum number of words and operators in an expression. It bounds the recursion over the expression's tree.
 const WORDS_MAX: usize = 64;
-/// The maximum nesting depth for the parser.
 const NESTING_MAX: usize = 12;
 
 /// The keywords of features that are not simulated. They are refused before parsing, so that the error names just the
@@ -83,17 +82,11 @@ impl Words {
 
 /// Refuses the comments that `MySQL` reads as a part of the statement: `/*! … */` and the optimiser's `/*+ … */`.
 pub(super) fn refuse_executable_comments(source: &Source, engine: Engine) -> Result<()> {
-    let is_executable = |token: &&TokenWithSpan| match &token.token {
+    let is_executable = |token: &&TokenWithSpan| {
+        let Token::Whitespace(Whitespace::MultiLineComment(text)) = &token.token else { return false };
         // `SHOW CREATE TABLE` and `mysqldump` print these two, and neither affects a result.
-        Token::Whitespace(Whitespace::MultiLineComment(text))
-            if text.contains("TABLESPACE") || text.contains("ENCRYPTION") =>
-        {
-            false
-        }
-        Token::Whitespace(Whitespace::MultiLineComment(text)) => {
-            engine == Engine::MySql && text.starts_with(['!', '+'])
-        }
-        _ => false,
+        let is_harmless = text.contains("TABLESPACE") || text.contains("ENCRYPTION");
+        engine == Engine::MySql && text.starts_with(['!', '+']) && !is_harmless
     };
     source.tokens.iter().find(is_executable).map_or(Ok(()), |comment| Err(unsupported(comment)))
 }

@@ -3,16 +3,13 @@
 //! There are two kinds of question. The first kind asks for the outcome of a step. Its wrong options come from mutants:
 //! a mutant is the protocol with one of its rules disabled. The second kind asks which branch of the pseudocode the
 //! step takes.
-//!
-//! An `executions` slice has an item for each line of the pseudocode. The item says how the step executed the line, and
-//! is `None` if the step did not reach the line.
 
 use super::list::{Branch, Trigger};
 use super::outcome::{GameOutcome, Input, Labels, labels};
-use super::pseudocode::{Actions, Branching, Pseudocode};
+use super::pseudocode::{Actions, Branching, Executions, Pseudocode};
 use super::{DECISIONS_MAX, Game};
 use crate::clip::End;
-use consistory_catalog::{Execution, LineKind};
+use consistory_catalog::LineKind;
 use consistory_kernel::{
     AnyWorld, Edit, Journal, ProcessId, ProcessStatus, RuleState, StepId, StepKind, StepRecord, Trace,
 };
@@ -21,6 +18,7 @@ use consistory_scene::Text;
 use consistory_session::ParameterInfo;
 use consistory_session::node_view::NodeState;
 use consistory_session::scenario::parameters;
+use consistory_session::words::rule_key;
 use std::collections::BTreeSet;
 
 /// Only this many steps of a run are searched for decisions.
@@ -232,12 +230,7 @@ impl Step<'_> {
     ///
     /// All these rules are enforced by the same line of the pseudocode. If each wrong option deviated at a different
     /// line, the learner could spot the right option as the one that has most in common with all the others.
-    fn outcomes(
-        &self,
-        pseudocode: &Pseudocode,
-        executions: &[Option<Execution<'_>>],
-        asked: &mut Asked,
-    ) -> Option<Options> {
+    fn outcomes(&self, pseudocode: &Pseudocode, executions: &Executions<'_>, asked: &mut Asked) -> Option<Options> {
         let mut mutations = self.mutations(pseudocode, executions, asked);
         if mutations.is_empty() {
             return None;
@@ -261,15 +254,17 @@ impl Step<'_> {
         let rule_subjects = mutations.iter().map(|mutation| Subject::Rule { mutant: mutation.mutant, line });
         let branch_subject = pseudocode.branching_at(line, executions, names).as_ref().map(Subject::of);
         asked.subjects.extend(rule_subjects.chain(branch_subject).map(|subject| (subject, self.input_kind())));
-        let wrong =
-            wrong_mutants.into_iter().map(|mutant| Some(Alternative { mutant, rule: self.rule_statement(mutant)? }));
+        let wrong = wrong_mutants.into_iter().map(|mutant| {
+            let rule = rule_key(self.timeline.spec.mutants.get(usize::from(mutant))?.says)?;
+            Some(Alternative { mutant, rule: Text::key(rule) })
+        });
         let line = pseudocode.deciding_line(line, executions, names);
         Some(Options::Outcomes { line, wrong: wrong.collect::<Option<_>>()?, labels })
     }
 
     /// Executes the step once for each of the game's mutants, and returns the outcomes. A mutant is skipped if the step
     /// does not reach its rule, or if the game has already asked about that rule.
-    fn mutations(&self, pseudocode: &Pseudocode, executions: &[Option<Execution<'_>>], asked: &Asked) -> Vec<Mutation> {
+    fn mutations(&self, pseudocode: &Pseudocode, executions: &Executions<'_>, asked: &Asked) -> Vec<Mutation> {
         let mutation = |(mutant, info): (u8, &MutantInfo)| {
             if !self.game.mutants.contains(&info.id) {
                 return None;
@@ -309,12 +304,7 @@ impl Step<'_> {
     /// Returns the options for a question about which branch of an `if` the step takes. Candidates are the `if`s that
     /// the step evaluates, that the game lists, and that have not been asked about. The last one in the pseudocode is
     /// chosen.
-    fn branches(
-        &self,
-        pseudocode: &Pseudocode,
-        executions: &[Option<Execution<'_>>],
-        asked: &mut Asked,
-    ) -> Option<Options> {
+    fn branches(&self, pseudocode: &Pseudocode, executions: &Executions<'_>, asked: &mut Asked) -> Option<Options> {
         let lines = pseudocode.listing().lines().iter().enumerate();
         let if_lines = lines.filter(|(_, line)| line.kind == LineKind::Condition && !line.is_alternative());
         let branchings =
@@ -344,13 +334,6 @@ impl Step<'_> {
     fn input_kind(&self) -> InputKind {
         InputKind { kind: self.record.kind, detail: self.record.detail }
     }
-
-    /// Returns the sentence that states the rule which a mutant disables.
-    fn rule_statement(&self, mutant: u8) -> Option<Text> {
-        let info = self.timeline.spec.mutants.get(usize::from(mutant))?;
-        let description_key = info.says;
-        consistory_session::words::rule_key(description_key).map(Text::key)
-    }
 }
 
 /// Finds the line that is responsible for a mutant's outcome, among the `lines` that the mutant affects. `real` has the
@@ -358,13 +341,9 @@ impl Step<'_> {
 ///
 /// The first choice is a condition whose result differs between the two steps. The second choice is any statement among
 /// the `lines`. Returns `None` if there is neither.
-fn responsible_line(
-    lines: &[usize],
-    real: &[Option<Execution<'_>>],
-    mutated: &[Option<Execution<'_>>],
-) -> Option<usize> {
+fn responsible_line(lines: &[usize], real: &Executions<'_>, mutated: &Executions<'_>) -> Option<usize> {
     // Whether the condition at a line was true. `None` if the line is a statement or was not executed.
-    let condition_result = |executions: &[Option<Execution<'_>>], line: usize| executions[line].as_ref()?.has_held;
+    let condition_result = |executions: &Executions<'_>, line: usize| executions[line].as_ref()?.has_held;
     let has_different_result = |line: &&usize| {
         condition_result(real, **line).is_some_and(|result| condition_result(mutated, **line) != Some(result))
     };

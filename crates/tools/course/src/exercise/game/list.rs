@@ -10,7 +10,6 @@ use consistory_catalog::pseudocode_of;
 /// A protocol's game.
 pub(in crate::exercise) struct Game {
     pub(in crate::exercise) topic: Topic,
-    /// The topic's id.
     pub(in crate::exercise) id: &'static str,
     pub(in crate::exercise) protocol: &'static str,
     /// The scenarios from which generated runs start.

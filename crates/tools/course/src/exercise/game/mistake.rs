@@ -19,9 +19,9 @@ const STEPS_MAX: u32 = 400_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
     /// A clip of the correct step, which the mistake replaces.
-    step: Clip,
+    pub(super) step: Clip,
     /// The index of the mutant.
-    mutant: u8,
+    pub(crate) mutant: u8,
 }
 
 /// The result of the search for a run in which a [`Mistake`] violates a property.
@@ -46,14 +46,6 @@ struct RunWithMistake {
 }
 
 impl Mistake {
-    pub(super) fn new(step: Clip, mutant: u8) -> Self {
-        Self { step, mutant }
-    }
-
-    pub(crate) fn mutant(&self) -> u8 {
-        self.mutant
-    }
-
     /// Searches for a run in which the mistake violates a property: first the rest of the game's own run, and then
     /// continuations with random requests and faults. This takes up to about a second.
     ///

@@ -29,11 +29,9 @@ use decision::Decision;
 use pseudocode::Pseudocode;
 use std::rc::Rc;
 
-/// The minimum number of decisions in a game.
 const DECISIONS_MIN: usize = 5;
 /// The minimum for a user's own run, if no continuation has [`DECISIONS_MIN`]. Some roles have fewer to make.
 const OWN_DECISIONS_MIN: usize = 2;
-/// The maximum number of decisions in a game.
 pub(super) const DECISIONS_MAX: usize = 10;
 /// A run is extended with random requests and faults in rounds of this length.
 const ROUND: Time = 3_000 * MS;
@@ -56,7 +54,6 @@ const OWN_RUN_STEPS: u32 = 40_000;
 const FRUITLESS_TRIES: u32 = 7;
 /// The most requests and workloads that a shortened run keeps.
 const SHORTENED_REQUESTS: usize = 2;
-/// The most steps that a shortened run keeps.
 const SHORTENED_STEPS: StepId = StepId(1_500);
 
 /// Generates a game. It picks one of the protocol's scenarios, extends the scenario with random requests and faults,
@@ -218,12 +215,8 @@ fn exercise(
     let first = parts.first().and_then(|part| part.setting.as_ref());
     let clip = first.map_or_else(|| Clip::new(script, 0..0), |setting| setting.clip.clone());
     let staging = Staging { viewer: Some(run.setup.names().name(node)), is_deciding: true, ..Staging::default() };
-    Exercise { topic: game.topic, situation: situation(run, node), given: Table::default(), clip, staging, parts }
-}
-
-/// Returns the sentence that tells the learner which node they play.
-fn situation(run: &Run, node: ProcessId) -> Vec<Text> {
-    vec![text!("game.situation", node = node, nodes = list((0..run.setup.nodes).map(ProcessId)))]
+    let situation = vec![text!("game.situation", node, nodes = list((0..run.setup.nodes).map(ProcessId)))];
+    Exercise { topic: game.topic, situation, given: Table::default(), clip, staging, parts }
 }
 
 impl Topic {

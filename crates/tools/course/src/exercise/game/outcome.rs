@@ -19,7 +19,6 @@ pub(super) struct GameOutcome {
     state: Vec<Field>,
     /// The log entries that the step has removed or overwritten.
     removed: Vec<StateEntry>,
-    /// The log entries that the step has added.
     added: Vec<StateEntry>,
     has_forced_write: bool,
 }

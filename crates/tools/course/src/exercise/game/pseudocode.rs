@@ -2,8 +2,6 @@
 //! step of a run, and offers several options. The options and the explanation quote lines of the pseudocode.
 //!
 //! - A line is identified by its index.
-//! - An `executions` slice has an item for each line. The item has the values with which the step executed the line.
-//!   The item is `None` if the step did not reach the line.
 //! - A marker is the name by which the protocol's `trace!` calls refer to a line.
 //! - A mutant disables one rule of the protocol.
 
@@ -18,6 +16,9 @@ use consistory_session::scenario::CustomText;
 
 /// An option quotes at most this many lines of a branch.
 const BODY_LINES_MAX: usize = 2;
+
+/// For each line of the pseudocode, the values with which a step executed it, or `None` if the step did not reach it.
+pub(super) type Executions<'a> = [Option<Execution<'a>>];
 
 /// The listing in each language. Both have the same lines and markers.
 pub(super) struct Pseudocode {
@@ -57,15 +58,9 @@ impl Pseudocode {
     }
 
     /// Iterates over the executed lines that a mutant disables.
-    pub(super) fn lines_of_mutant(
-        &self,
-        id: &str,
-        executions: &[Option<Execution<'_>>],
-    ) -> impl Iterator<Item = usize> {
+    pub(super) fn lines_of_mutant(&self, id: &str, executions: &Executions<'_>) -> impl Iterator<Item = usize> {
         let lines = self.english.lines().iter().zip(executions).enumerate();
-        lines
-            .filter(move |(_, (line, execution))| execution.is_some() && line.mutants.contains(&id))
-            .map(|(number, _)| number)
+        lines.filter(move |(_, (line, how))| how.is_some() && line.mutants.contains(&id)).map(|(number, _)| number)
     }
 
     /// Returns the marker of the first line in a branch's body. `line` is the branch's `if`, `else if` or `else`.
@@ -74,7 +69,7 @@ impl Pseudocode {
     }
 
     /// Returns the sentence that quotes an executed line with its values.
-    pub(super) fn deciding_line(&self, line: usize, executions: &[Option<Execution<'_>>], names: Names) -> Text {
+    pub(super) fn deciding_line(&self, line: usize, executions: &Executions<'_>, names: Names) -> Text {
         let execution = executions[line].as_ref();
         let code = text!("game.quoted", text = self.code(line));
         let quoted = match execution.and_then(|execution| self.values(line, execution, names)) {
@@ -92,12 +87,7 @@ impl Pseudocode {
 
     /// Returns the branching to which the condition at `line` belongs. Returns `None` unless the step has evaluated the
     /// branching's `if` exactly once.
-    pub(super) fn branching_at(
-        &self,
-        line: usize,
-        executions: &[Option<Execution<'_>>],
-        names: Names,
-    ) -> Option<Branching> {
+    pub(super) fn branching_at(&self, line: usize, executions: &Executions<'_>, names: Names) -> Option<Branching> {
         let lines = self.branches_around(line)?;
         let if_execution = executions[lines[0]].as_ref()?;
         if if_execution.count != 1 {
@@ -107,10 +97,7 @@ impl Pseudocode {
         // A branch was taken if the first line of its body was executed. That line always has a marker of its own.
         let taken = lines.iter().position(|line| executions[line + 1].is_some());
         // The conditions after the taken branch were not evaluated.
-        let evaluated = match taken {
-            Some(index) => &lines[..=index],
-            None => &lines[..],
-        };
+        let evaluated = taken.map_or(&lines[..], |index| &lines[..=index]);
         let conditions = evaluated.iter().filter(|line| listing[**line].kind == LineKind::Condition);
         let evaluation = paragraph(conditions.map(|line| self.deciding_line(*line, executions, names)));
         Some(Branching { lines, taken, evaluation })
@@ -132,7 +119,7 @@ impl Pseudocode {
 
     /// Returns the actions of a branching. Returns `None` if the question would be ambiguous. That is the case if a
     /// branch that was not taken starts with the same code as some other line that the step did execute.
-    pub(super) fn actions(&self, branching: &Branching, executions: &[Option<Execution<'_>>]) -> Option<Actions> {
+    pub(super) fn actions(&self, branching: &Branching, executions: &Executions<'_>) -> Option<Actions> {
         let lines = self.english.lines();
         let taken_action = match branching.taken {
             Some(index) => Some(self.action(branching.lines[index])?),
@@ -162,9 +149,8 @@ impl Pseudocode {
         let lines = self.english.lines();
         let is_body_statement =
             |number: &usize| lines[*number].depth > lines[line].depth && lines[*number].kind == LineKind::Statement;
-        joined(
-            (line + 1..lines.len()).take_while(is_body_statement).take(BODY_LINES_MAX).map(|number| self.code(number)),
-        )
+        let body = (line + 1..lines.len()).take_while(is_body_statement);
+        joined(body.take(BODY_LINES_MAX).map(|number| self.code(number)))
     }
 
     /// Returns the code of a line, without the colon that opens a block.

@@ -57,15 +57,13 @@ fn part(game: &Game, script: &Rc<str>, start: End, decision: &Decision, random: 
             if let Some(common_actions) = &labels.shared {
                 notes.push(text!("game.shared", actions = common_actions));
             }
-            // `labels.own` has the remaining actions of each option. The right option comes first.
-            let right_label = &labels.own[0];
-            let wrong_labels = &labels.own[1..];
             // The right option reuses the explanation of the first wrong option, which states the rule to follow.
             let explanation = paragraph(alternatives.first().map(explain));
-            let right = correct_choice(right_label.clone(), explanation.clone());
-            let wrong = wrong_labels.iter().zip(alternatives).map(|(label, alternative)| Choice {
-                mistake: Some(Mistake::new(solution.clone(), alternative.mutant)),
-                ..wrong_choice(label.clone(), explain(alternative))
+            // `labels.own` has the remaining actions of each option. The right option comes first.
+            let right = choice(labels.own[0].clone(), true, explanation.clone());
+            let wrong = labels.own[1..].iter().zip(alternatives).map(|(label, alternative)| Choice {
+                mistake: Some(Mistake { step: solution.clone(), mutant: alternative.mutant }),
+                ..choice(label.clone(), false, explain(alternative))
             });
             (random.shuffled([right].into_iter().chain(wrong)), explanation)
         }
@@ -76,16 +74,6 @@ fn part(game: &Game, script: &Rc<str>, start: End, decision: &Decision, random: 
     let setting = Setting { clip: Clip::between(script.clone(), start, decision.before), notes, state };
     let question = text!("game.question", input = &decision.input.clause).with("time", Arg::Time(decision.after.time));
     Part { question, input: Input::One(choices), explanation, solution, setting: Some(setting) }
-}
-
-fn correct_choice(label: Text, explanation: Text) -> Choice {
-    let is_correct = true;
-    choice(label, is_correct, explanation)
-}
-
-fn wrong_choice(label: Text, explanation: Text) -> Choice {
-    let is_correct = false;
-    choice(label, is_correct, explanation)
 }
 
 /// Returns the options of a question about an `if` in the pseudocode. There is one option for the action of each

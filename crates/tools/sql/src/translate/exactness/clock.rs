@@ -48,11 +48,8 @@ pub(super) fn check(group: &Group<'_>, engine: Engine, duration: i64) -> Result<
     let has_other_type =
         group.columns.iter().any(|column| !["timestamp", "datetime", "date"].contains(&type_name(column).as_str()));
     let has_short_interval = intervals.windows(2).any(|pair| pair[1] - pair[0] <= duration);
-    if mixes_dates_and_times
-        || has_other_type
-        || has_short_interval
-        || (engine == Engine::Postgres && may_tie(group, &readings))
-    {
+    let has_tie = engine == Engine::Postgres && may_tie(group, &readings);
+    if mixes_dates_and_times || has_other_type || has_short_interval || has_tie {
         return Err(about("sql.inexact.timing", "now()"));
     }
     Ok(())
@@ -61,10 +58,8 @@ pub(super) fn check(group: &Group<'_>, engine: Engine, duration: i64) -> Result<
 /// Returns whether equal readings of two sessions can be compared. Two transactions have the same time here if nothing
 /// is written between their beginnings, but never in `PostgreSQL`.
 fn may_tie(group: &Group<'_>, readings: &[&Usage<'_>]) -> bool {
-    let compares_rows = group
-        .usages
-        .iter()
-        .any(|usage| usage.is_comparison() && usage.literals.is_empty() && !usage.calls(Function::Now));
+    let mut comparisons = group.usages.iter().filter(|usage| usage.is_comparison());
+    let compares_rows = comparisons.any(|usage| usage.literals.is_empty() && !usage.calls(Function::Now));
     let in_sessions = || readings.iter().filter(|usage| usage.client.is_some() && !usage.calls(Function::Date));
     in_sessions().filter(|stored| stored.role == Role::Stored).any(|stored| {
         in_sessions().any(|other| {

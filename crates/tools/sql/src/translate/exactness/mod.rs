@@ -21,11 +21,7 @@ use std::fmt::Display;
 pub(crate) type Sent<'a> = (Option<ProcessId>, &'a Statement);
 
 /// Checks all statements of a run together. An error comes with the index of the statement that makes the run inexact.
-pub(crate) fn check(
-    tables: &Tables,
-    sent: &[Sent<'_>],
-    engine: Engine,
-) -> std::result::Result<(), (usize, SessionError)> {
+pub(crate) fn check(tables: &Tables, sent: &[Sent<'_>], engine: Engine) -> Result<(), (usize, SessionError)> {
     let Err(error) = check_together(tables, sent, engine) else { return Ok(()) };
     let check_up_to = |last: usize| check_together(tables, sent.get(..=last).unwrap_or(sent), engine);
     let indexes: Vec<usize> = (0..sent.len().saturating_sub(1)).collect();

@@ -6,7 +6,6 @@ use super::{refusal, type_name, type_of, type_parameter};
 use crate::errors::Result;
 use consistory_transactions::isolation::language::{ColumnDefinition, Operator, Value};
 
-/// The precision of a floating-point type.
 #[derive(Clone, Copy)]
 struct Precision {
     /// The decimal digits that survive being stored and printed.

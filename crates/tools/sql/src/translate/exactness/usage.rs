@@ -103,7 +103,6 @@ pub(super) fn groups(usages: Vec<Usage<'_>>) -> Vec<Group<'_>> {
     groups
 }
 
-/// Returns the usages of all statements.
 pub(super) fn collect<'a>(tables: &'a Tables, sent: &[Sent<'a>], engine: Engine) -> Result<Vec<Usage<'a>>> {
     let mut usages = Vec::new();
     for table in tables.definitions() {

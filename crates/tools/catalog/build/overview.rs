@@ -1,14 +1,16 @@
-//! Collects the real systems that use each protocol: the bold names in one section of its documents.
+//! Collects what the catalog's overview shows of each protocol: its thumbnail, and the real systems that use it.
+
+use std::path::Path;
 
 use crate::folders::{self, Folder};
 use crate::{Result, SEPARATOR};
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
-/// Each document, and the heading of that section in it.
+/// Each document, and the heading of the section whose bold names are the real systems.
 const SECTIONS: [(&str, &str); 2] = [("doc.en.md", "Used in"), ("doc.zh.md", "实际系统")];
 
 /// Returns a Rust expression with the id of each protocol, and its systems in each language.
-pub(crate) fn compile(protocols: &[Folder]) -> Result<String> {
+pub(crate) fn systems(protocols: &[Folder]) -> Result<String> {
     let mut rows = Vec::new();
     for protocol in protocols {
         let mut lists = Vec::new();
@@ -18,6 +20,19 @@ pub(crate) fn compile(protocols: &[Folder]) -> Result<String> {
             lists.push(bold_texts(section.unwrap_or_default()).join(SEPARATOR));
         }
         rows.push((&protocol.id, lists));
+    }
+    Ok(format!("&{rows:?}\n"))
+}
+
+/// Returns a Rust expression with the name and the picture of each of `thumbnails/*.svg`. A name is an id and a
+/// language, as in `raft.en`.
+///
+/// A test of `consistory-pages` draws these files from the protocols' diagrams. They are stored because drawing them
+/// here would compile every protocol a second time, for the host.
+pub(crate) fn thumbnails() -> Result<String> {
+    let mut rows = Vec::new();
+    for file in folders::files(Path::new("thumbnails"), "svg")? {
+        rows.push((file.file_stem().unwrap_or_default().to_string_lossy().into_owned(), folders::read(&file)?));
     }
     Ok(format!("&{rows:?}\n"))
 }

@@ -1,9 +1,8 @@
 //! Reports runs that stopped at a resource limit.
 
-use crate::output::{Status, note};
+use crate::output::{Status, in_english, note};
 use consistory_kernel::StepId;
 use consistory_session::views::halt::Halt;
-use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, Session};
 
 /// Moves the cursor to the end of what a single run simulated, and returns its halt if a limit ended it.
@@ -16,7 +15,7 @@ pub(crate) fn seek_end(session: &mut dyn Session) -> Option<Halt> {
 
 /// Returns the sentence that says when and why a run stopped.
 pub(crate) fn describe(halt: Halt) -> String {
-    sentence(Language::English, &halt.sentence(), &|id| id.to_string())
+    in_english(&halt.sentence())
 }
 
 /// Reports a halt on standard error, for a command whose output has no place for it. Returns the exit status.

@@ -3,7 +3,6 @@
 //! All output passes through this file, which escapes the characters that would let a user's text control a terminal.
 
 use clap::error::ErrorKind;
-use consistory_lab::Summary;
 use consistory_protocol_api::notation::is_control;
 use consistory_scene::Text;
 use consistory_session::SessionError;
@@ -48,6 +47,11 @@ impl CliError {
     /// Creates the error for a file that cannot be read or written.
     pub(crate) fn io(path: &Path, error: &std::io::Error) -> Self {
         Self(format!("{}: {error}; check the path and its permissions.", path.display()))
+    }
+
+    /// Creates the error for a name that is not among the `known` ones. `argument` includes that name.
+    pub(crate) fn unknown<'a>(argument: &str, what: &str, known: impl Iterator<Item = &'a str>) -> Self {
+        Self(format!("{argument}: unknown {what}; available: {}.", known.collect::<Vec<_>>().join(", ")))
     }
 }
 
@@ -141,10 +145,32 @@ pub(crate) fn print_json(value: &Value) -> Result<(), CliError> {
     print(&format!("{value}\n"))
 }
 
+/// Joins lines, with all control characters in them escaped.
+pub(crate) fn escaped_lines(lines: &[String]) -> String {
+    lines.iter().map(|line| escape_line(line).into_owned() + "\n").collect()
+}
+
+/// Formats a JSON value. A string loses its quotation marks.
+pub(crate) fn plain(value: &Value) -> String {
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
+}
+
+/// Translates a text that needs no names of processes.
+pub(crate) fn in_english(text: &Text) -> String {
+    sentence(Language::English, text, &|id| id.to_string())
+}
+
+/// Prefixes the message for a problem with the name of its input, and with its position if it has one.
+pub(crate) fn located(name: &str, problem: &SessionError, message: &str) -> String {
+    match problem.line.zip(problem.column) {
+        Some((line, column)) => format!("{name}:{line}:{column}: {message}"),
+        None => format!("{name}: {message}"),
+    }
+}
+
 /// Returns the warnings about settings that do not take effect as written, in English.
 pub(crate) fn setting_warnings(notices: &[SettingNotice]) -> Vec<String> {
-    let warnings = notices.iter().filter(|notice| notice.is_warning);
-    warnings.map(|notice| sentence(Language::English, &notice.text, &|id| id.to_string())).collect()
+    notices.iter().filter(|notice| notice.is_warning).map(|notice| in_english(&notice.text)).collect()
 }
 
 /// Prints those warnings to standard error.
@@ -159,6 +185,13 @@ pub(crate) fn note(text: &str) {
     let _ = writeln!(std::io::stderr(), "note: {}", escape_line(text));
 }
 
+/// Prints a problem, if there is one, as a [`note`].
+pub(crate) fn note_problem(problem: Option<&SessionError>) {
+    if let Some(problem) = problem {
+        note(&describe_problem(problem));
+    }
+}
+
 /// Formats a session error in English.
 pub(crate) fn describe_problem(problem: &SessionError) -> String {
     sentence(Language::English, &problem.text, &|id| format!("n{}", id.0 + 1))
@@ -171,16 +204,6 @@ pub(crate) fn number(value: f64) -> Value {
         return json!(value as i64);
     }
     json!(value)
-}
-
-/// Converts summary statistics to their documented JSON form.
-pub(crate) fn summary(count: usize, summary: Option<Summary>) -> Value {
-    let Some(Summary { mean, min, p50, p90, p99, max }) = summary else {
-        return json!({"n": count, "mean": null, "min": null, "p50": null, "p90": null, "p99": null, "max": null});
-    };
-    let numbers = [mean, min, p50, p90, p99, max].map(number);
-    let [mean, min, p50, p90, p99, max] = numbers;
-    json!({"n": count, "mean": mean, "min": min, "p50": p50, "p90": p90, "p99": p99, "max": max})
 }
 
 /// Translates a text of the course, the grader or a program's test.

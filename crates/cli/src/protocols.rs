@@ -1,5 +1,6 @@
 //! The protocols that commands accept: the built-in ones, and those passed to [`crate::run`].
 
+use crate::output::CliError;
 use consistory_protocol_api::AnySpec;
 use consistory_session::{loaded_spec, protocol_ids};
 
@@ -13,7 +14,7 @@ pub(crate) fn find(id: &str) -> Option<&'static AnySpec> {
     all().find(|spec| spec.id == id)
 }
 
-/// Returns the ids of all protocols, separated by commas, for an error message.
-pub(crate) fn listed() -> String {
-    protocol_ids().collect::<Vec<_>>().join(", ")
+/// Like [`find`], but fails with an error that blames `argument`.
+pub(crate) fn require(argument: &str, id: &str) -> Result<&'static AnySpec, CliError> {
+    find(id).ok_or_else(|| CliError::unknown(&format!("{argument} {id}"), "protocol", protocol_ids()))
 }

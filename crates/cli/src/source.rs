@@ -1,14 +1,14 @@
 //! Resolves the SCENARIO argument: a file, a gallery id, a protocol id, standard input or a share link.
 
 use crate::arguments::{Scenario, ScenarioRun};
-use crate::output::{CliError, describe_problem, note, warn_about_settings};
-use crate::{protocols, script};
+use crate::output::{CliError, describe_problem, located, note, warn_about_settings};
+use crate::script;
 use consistory_grading::RunSource;
 use consistory_kernel::StepId;
 use consistory_session::scenario::parse::BYTES_MAX;
 use consistory_session::{
     Command, ErrorKind, Opened, Overrides, Session, SessionError, Source, comparison, extract_fragment, find, open,
-    open_text,
+    open_text, protocol_ids,
 };
 use consistory_words::DecodeError;
 use std::fs::File;
@@ -24,20 +24,10 @@ const EXTENSIONS: [&str; 6] = ["scn", "sql", "csv", "tsv", "txt", "xlsx"];
 
 /// A scenario that has been located or read, but not parsed.
 pub(crate) enum Loaded {
-    /// A URL for the session to open.
-    Address {
-        /// The argument as given.
-        argument: String,
-        /// The URL fragment.
-        fragment: String,
-    },
-    /// A text in the scenario language.
-    Text {
-        /// The name of its source, for error messages.
-        name: String,
-        /// The text.
-        text: String,
-    },
+    /// A URL fragment for the session to open, with the argument as given.
+    Address { argument: String, fragment: String },
+    /// A text in the scenario language, with the name of its source for error messages.
+    Text { name: String, text: String },
 }
 
 impl Loaded {
@@ -75,10 +65,7 @@ impl Loaded {
             Self::Address { argument, .. } => truncate(argument),
             Self::Text { name, .. } => name.clone(),
         };
-        match (problem.line, problem.column) {
-            (Some(line), Some(column)) => CliError::new(format!("{name}:{line}:{column}: {message}")),
-            _ => CliError::new(format!("{name}: {message}")),
-        }
+        CliError::new(located(&name, problem, &message))
     }
 }
 
@@ -137,7 +124,7 @@ pub(crate) fn locate(argument: &str) -> Result<Loaded, CliError> {
         // Opening it as a run fails with an error that names the right command.
         return Ok(Loaded::Address { argument: argument.to_owned(), fragment: format!("#/vs/{argument}") });
     }
-    let protocols = protocols::listed();
+    let protocols = protocol_ids().collect::<Vec<_>>().join(", ");
     Err(CliError::new(format!(
         "SCENARIO {}: not a file, scenario id or share link; see `consistory list` for scenarios. \
          Available protocols: {protocols}.",

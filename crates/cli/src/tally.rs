@@ -40,6 +40,11 @@ impl Tally {
         })
     }
 
+    /// Adds `more` to a running total.
+    pub(crate) fn add(total: &mut Option<Self>, more: Option<Self>) {
+        *total = Self::sum(total.take().into_iter().chain(more));
+    }
+
     /// Says how many of `total` runs did `what`, and describes the first.
     pub(crate) fn describe(&self, total: u64, what: &str) -> String {
         format!("{} of {total} runs {what}. Seed {}: {}", self.runs, self.seed, self.note)

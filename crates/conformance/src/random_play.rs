@@ -1,6 +1,7 @@
 //! What a user might do after opening a scenario: requests, faults, repairs and changed settings, drawn from a seed.
 
 use crate::scenarios::{is_crowd, open_listed, seek};
+use crate::statements::{pick, protocol_statements};
 use consistory_kernel::{Chooser, Edit, MS, ProcessId, Purpose, Time};
 use consistory_sampling as sampling;
 use consistory_scene::{Card, Status};
@@ -95,11 +96,8 @@ impl RandomPlay {
         self.requests += 1;
         let setup = self.session.setup();
         let spec = setup.spec;
-        // A protocol can define scenario statements of its own. `spec.orders` lists an example of each.
-        let examples = spec.orders.iter().map(|(example, _)| *example);
-        let protocol_statements = examples.chain(spec.random_commands.iter().copied());
         // Each candidate is one request, with one statement per line.
-        let mut candidates: Vec<String> = protocol_statements.map(str::to_owned).collect();
+        let mut candidates: Vec<String> = protocol_statements(spec).map(str::to_owned).collect();
         // If the protocol has no scripts, use the session's example of each client operation.
         let scripts = if spec.random_scripts().is_empty() { self.session.forms() } else { spec.random_scripts() };
         for client in 1..=setup.clients {
@@ -142,11 +140,7 @@ impl RandomPlay {
         for id in nodes {
             let is_on_second_side =
                 if is_scattered { *pick(&mut self.rng, &[false, true]) } else { id > last_of_first_side };
-            if is_on_second_side {
-                sides[1].push(id);
-            } else {
-                sides[0].push(id);
-            }
+            sides[usize::from(is_on_second_side)].push(id);
         }
         // The second side needs at least one node.
         if sides[1].is_empty()
@@ -173,10 +167,4 @@ impl RandomPlay {
         }
         EditCommand::Statement(format!("set {}", pick(&mut self.rng, &settings)))
     }
-}
-
-pub(crate) fn pick<'a, T>(rng: &mut Chooser, items: &'a [T]) -> &'a T {
-    // `range` includes both bounds.
-    let index = rng.range(Purpose::Faults, 1, items.len() as u64) - 1;
-    &items[usize::try_from(index).expect("it is small")]
 }

@@ -1,7 +1,7 @@
 //! Runs of random actions, which show whether a setting has an effect.
 
-use crate::statements::{FAULTS, execute};
-use consistory_kernel::{AnyWorld, Chooser, Counters, Edit, Journal, MS, Moment, OpKind, ProcessId, Purpose, Time};
+use crate::statements::{FAULTS, draw, execute, pick, protocol_statements};
+use consistory_kernel::{AnyWorld, Chooser, Counters, Edit, Journal, MS, Moment, OpKind, ProcessId, Time};
 use consistory_protocol_api::AnySetup;
 
 /// The maximum number of events in a run.
@@ -67,8 +67,7 @@ impl<'a> RandomRun<'a> {
     /// Returns the observation after the action with this index, or `None` if the run ends before it.
     fn observation_after(&mut self, action: usize) -> Option<&Observation> {
         while self.observations.len() <= action && !self.is_over {
-            let goes_on = self.advance();
-            self.is_over = !goes_on;
+            self.is_over = !self.advance();
             self.observations.push(self.observe());
         }
         self.observations.get(action)
@@ -87,20 +86,19 @@ impl<'a> RandomRun<'a> {
         }
     }
 
-    /// Draws a random index in `0..count`.
-    fn draw(&mut self, count: usize) -> usize {
-        let from_one = self.rng.range(Purpose::Faults, 1, count as u64);
-        usize::try_from(from_one).expect("the number is at most `count`") - 1
-    }
-
     /// Draws one of `count` processes whose ids start at `first`. The nodes come first, and then the clients.
     fn draw_process(&mut self, first: u16, count: u16) -> ProcessId {
-        ProcessId(first + u16::try_from(self.draw(count.into())).expect("the index is below `count`"))
+        ProcessId(first + u16::try_from(draw(&mut self.rng, count.into())).expect("the index is below `count`"))
     }
 
     fn execute(&mut self, statement: &str) {
         let node = self.draw_process(0, self.setup.nodes);
         execute(self.setup, &mut self.world, statement, node);
+    }
+
+    fn execute_any(&mut self, statements: &[&str]) {
+        let statement = *pick(&mut self.rng, statements);
+        self.execute(statement);
     }
 
     /// Makes every client send one of the protocol's random scripts. If the protocol has no scripts, one random
@@ -111,7 +109,7 @@ impl<'a> RandomRun<'a> {
         if !scripts.is_empty() {
             for client in 1..=self.setup.clients {
                 // In a script, `#` stands for a unique value, and `; ` separates the operations.
-                let script = scripts[self.draw(scripts.len())].replace('#', &self.actions.to_string());
+                let script = pick(&mut self.rng, scripts).replace('#', &self.actions.to_string());
                 for operation in script.split("; ") {
                     self.execute(&format!("client c{client} {operation}"));
                 }
@@ -126,8 +124,8 @@ impl<'a> RandomRun<'a> {
         if kinds.is_empty() {
             return;
         }
-        let kind = kinds[self.draw(kinds.len())];
-        let key = [0, 1][self.draw(2)];
+        let kind = *pick(&mut self.rng, &kinds);
+        let key = *pick(&mut self.rng, &[0, 1]);
         if let Some(op) = self.world.operation(kind, key, self.actions) {
             let _ = self.world.apply(&Edit::Invoke { client: random_client, op, target }, &mut Journal::disabled());
         }
@@ -143,29 +141,16 @@ impl<'a> RandomRun<'a> {
         if let Some(statement) = self.extra_statement {
             self.execute(statement);
         }
-        let spec = self.setup.spec;
-        // A protocol can define scenario statements of its own, and `spec.orders` lists an example of each. The `set`
-        // statements are left out, because they would change the configuration under test.
-        let protocol_statements: Vec<&str> = spec
-            .orders
-            .iter()
-            .map(|(example, _)| *example)
-            .chain(spec.random_commands.iter().copied())
-            .filter(|statement| !statement.starts_with("set "))
-            .collect();
+        // The `set` statements are left out, because they would change the configuration under test.
+        let own: Vec<&str> =
+            protocol_statements(self.setup.spec).filter(|statement| !statement.starts_with("set ")).collect();
         // Half of the actions are requests, a quarter are the protocol's own statements, and the rest are faults.
-        match self.draw(4) {
+        match draw(&mut self.rng, 4) {
             0 | 1 if self.setup.clients > 0 => self.invoke(),
-            2 if !protocol_statements.is_empty() => {
-                let index = self.draw(protocol_statements.len());
-                self.execute(protocol_statements[index]);
-            }
-            _ => {
-                let index = self.draw(FAULTS.len());
-                self.execute(FAULTS[index]);
-            }
+            2 if !own.is_empty() => self.execute_any(&own),
+            _ => self.execute_any(FAULTS),
         }
-        let wait = [0, 10, 25, 60, 200, 1_000][self.draw(6)] * MS;
+        let wait = *pick(&mut self.rng, &[0, 10, 25, 60, 200, 1_000]) * MS;
         let end = Moment::after(self.world.time() + wait);
         while self.event_count() < EVENTS_MAX && self.world.is_due(end) {
             if !self.world.step(&mut Journal::disabled()) {

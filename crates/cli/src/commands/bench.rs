@@ -1,11 +1,11 @@
 //! `consistory bench`: measures the simulator's performance on this machine, as medians of several rounds.
 
 use crate::arguments::Bench as Arguments;
-use crate::output::{CliError, Status, number, print, print_json};
+use crate::output::{CliError, Status, describe_problem, number, plain, print, print_json};
 use consistory_checks::{self as checks, Budget, Call, Case, History, Model, Object, Recorder, check_model};
 use consistory_kernel::{Chooser, DiskOutcome, Edit, MS, Moment, ProcessId, Purpose, Time, Timeline};
 use consistory_lab::workload;
-use consistory_session::{Command, EditCommand, Session, ViewState, codec, gallery, open};
+use consistory_session::{Command, EditCommand, SessionError, ViewState, codec, gallery, open};
 use serde_json::{Map, Value, json};
 use std::time::Instant;
 
@@ -21,53 +21,59 @@ const ROUNDS: usize = 7;
 /// Number of random seeks.
 const SEEKS: usize = 1_000;
 
-/// One measurement with its unit.
-struct Measurement {
-    name: &'static str,
-    value: Value,
-    unit: &'static str,
-}
-
 /// Measurements that are taken together.
 struct Group {
-    names: &'static [&'static str],
-    measure: fn() -> Result<Vec<Measurement>, CliError>,
+    /// The name and the unit of each.
+    names: &'static [(&'static str, &'static str)],
+    /// Returns their values in that order. It omits the last ones if this machine cannot measure them.
+    measure: fn() -> Result<Vec<Value>, SessionError>,
 }
 
 /// Memory is measured first, because memory freed by other benchmarks would hide the run's allocations.
 const GROUPS: [Group; 8] = [
-    Group { names: &["timeline_bytes", "timeline_bytes_per_event"], measure: || Ok(timeline_bytes()) },
     Group {
-        names: &["kernel_events_per_second"],
-        measure: || Ok(events_per_second("kernel_events_per_second", || recorded().tip().steps().0)),
+        names: &[("timeline_bytes", "bytes"), ("timeline_bytes_per_event", "bytes")],
+        measure: || Ok(timeline_bytes()),
     },
-    Group { names: &["seek_ms", "seek_ms_median"], measure: || Ok(seek_ms()) },
-    Group { names: &["link_characters_gallery", "link_characters_40_edits"], measure: link_characters },
-    Group { names: &["linearizable_200_ms", "linearizable_200_ms_max"], measure: || Ok(linearizable_ms()) },
-    Group { names: &["crowd_events_per_second", "crowd_seek_ms", "crowd_bytes"], measure: || Ok(large_cluster()) },
     Group {
-        names: &["chord_events_per_second"],
-        measure: || Ok(events_per_second("chord_events_per_second", workload::chord_lookups)),
+        names: &[("kernel_events_per_second", "events/s")],
+        measure: || Ok(events_per_second(|| workload::raft_under_load(EVENTS).tip().steps().0)),
     },
-    Group { names: &["digest_check"], measure: || Ok(digest_check()) },
+    Group { names: &[("seek_ms", "ms at worst"), ("seek_ms_median", "ms")], measure: || Ok(seek_ms()) },
+    Group {
+        names: &[("link_characters_gallery", "characters"), ("link_characters_40_edits", "characters")],
+        measure: link_characters,
+    },
+    Group {
+        names: &[("linearizable_200_ms", "ms"), ("linearizable_200_ms_max", "ms at worst")],
+        measure: || Ok(linearizable_ms()),
+    },
+    Group {
+        names: &[("crowd_events_per_second", "events/s"), ("crowd_seek_ms", "ms at worst"), ("crowd_bytes", "bytes")],
+        measure: || Ok(large_cluster()),
+    },
+    Group {
+        names: &[("chord_events_per_second", "events/s")],
+        measure: || Ok(events_per_second(workload::chord_lookups)),
+    },
+    Group { names: &[("digest_check", "digest")], measure: || Ok(digest_check()) },
 ];
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
     let wanted = arguments.name.as_deref().unwrap_or_default();
-    let known = || GROUPS.iter().flat_map(|group| group.names).copied();
+    let known = || GROUPS.iter().flat_map(|group| group.names).map(|(name, _)| *name);
     let names: Vec<&str> = known().filter(|name| name.starts_with(wanted)).collect();
     if names.is_empty() {
-        let known = known().collect::<Vec<_>>().join(", ");
-        return Err(CliError::new(format!("NAME {wanted}: unknown benchmark; available: {known}.")));
+        return Err(CliError::unknown(&format!("NAME {wanted}"), "benchmark", known()));
     }
     if arguments.list {
         print(&(names.join("\n") + "\n"))?;
         return Ok(Status::Success);
     }
     let mut measurements = Map::new();
-    for group in GROUPS.iter().filter(|group| group.names.iter().any(|name| names.contains(name))) {
-        for Measurement { name, value, unit } in (group.measure)()? {
-            assert!(group.names.contains(&name), "{name} is not among the names of its group");
+    for group in GROUPS.iter().filter(|group| group.names.iter().any(|(name, _)| names.contains(name))) {
+        let values = (group.measure)().map_err(|problem| CliError::new(describe_problem(&problem)))?;
+        for (&(name, unit), value) in group.names.iter().zip(values) {
             if names.contains(&name) {
                 measurements.insert(name.to_owned(), json!({"value": value, "unit": unit}));
             }
@@ -77,19 +83,11 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
         print_json(&Value::Object(measurements))?;
     } else {
         let line = |(name, measurement): (&String, &Value)| {
-            format!(
-                "{name:<28} {:>14} {}\n",
-                measurement["value"].to_string(),
-                measurement["unit"].as_str().unwrap_or_default()
-            )
+            format!("{name:<28} {:>14} {}\n", measurement["value"].to_string(), plain(&measurement["unit"]))
         };
-        print(&measurements.iter().map(line).collect::<Vec<_>>().concat())?;
+        print(&measurements.iter().map(line).collect::<String>())?;
     }
     Ok(Status::Success)
-}
-
-fn measurement(name: &'static str, value: Value, unit: &'static str) -> Measurement {
-    Measurement { name, value, unit }
 }
 
 /// Generates a register history of 200 operations by 10 concurrent clients, with few distinct values.
@@ -139,7 +137,7 @@ fn overlapping(seed: u64) -> History {
 }
 
 /// Measures how long the linearizability check of such a history takes.
-fn linearizable_ms() -> Vec<Measurement> {
+fn linearizable_ms() -> Vec<Value> {
     let mut times: Vec<f64> = (1..=9)
         .map(|seed| {
             let history = overlapping(seed);
@@ -150,17 +148,10 @@ fn linearizable_ms() -> Vec<Measurement> {
             start.elapsed().as_secs_f64() * 1_000.0
         })
         .collect();
-    times.sort_by(f64::total_cmp);
-    let [median, worst] = [times[times.len() / 2], times[times.len() - 1]].map(rounded);
-    vec![measurement("linearizable_200_ms", median, "ms"), measurement("linearizable_200_ms_max", worst, "ms at worst")]
+    vec![rounded(median(&mut times)), rounded(times[times.len() - 1])]
 }
 
-/// Records the run that the timeline benchmarks use.
-fn recorded() -> consistory_protocol_api::Recording {
-    workload::raft_under_load(EVENTS)
-}
-
-fn events_per_second(name: &'static str, run: fn() -> u32) -> Vec<Measurement> {
+fn events_per_second(run: fn() -> u32) -> Vec<Value> {
     let mut rates = Vec::new();
     for _ in 0..ROUNDS {
         let started = Instant::now();
@@ -168,12 +159,12 @@ fn events_per_second(name: &'static str, run: fn() -> u32) -> Vec<Measurement> {
         let seconds = started.elapsed().as_secs_f64();
         rates.push(f64::from(events) / seconds);
     }
-    vec![measurement(name, number(median(&mut rates).round()), "events/s")]
+    vec![number(median(&mut rates).round())]
 }
 
-fn seek_ms() -> Vec<Measurement> {
-    let (median, worst) = seek_times(&mut recorded(), SEEKS);
-    vec![measurement("seek_ms", rounded(worst), "ms at worst"), measurement("seek_ms_median", rounded(median), "ms")]
+fn seek_ms() -> Vec<Value> {
+    let (median, worst) = seek_times(&mut workload::raft_under_load(EVENTS), SEEKS);
+    vec![rounded(worst), rounded(median)]
 }
 
 /// Returns the median and maximum time, in milliseconds, of `seeks` seeks to random moments.
@@ -192,33 +183,22 @@ fn seek_times(timeline: &mut Timeline, seeks: usize) -> (f64, f64) {
 }
 
 /// Measures event rate, seek time and memory for a cluster of 10,000 nodes.
-fn large_cluster() -> Vec<Measurement> {
+fn large_cluster() -> Vec<Value> {
     let before = resident_bytes();
     let started = Instant::now();
     let mut timeline = workload::large_cluster(LARGE_CLUSTER_EVENTS);
     let rate = f64::from(timeline.tip().steps().0) / started.elapsed().as_secs_f64();
     let bytes = before.and_then(|before| Some(resident_bytes()?.saturating_sub(before)));
     let (_, worst) = seek_times(&mut timeline, 200);
-    let mut measurements = vec![
-        measurement("crowd_events_per_second", number(rate.round()), "events/s"),
-        measurement("crowd_seek_ms", rounded(worst), "ms at worst"),
-    ];
-    measurements.extend(bytes.map(|bytes| measurement("crowd_bytes", json!(bytes), "bytes")));
-    measurements
+    [number(rate.round()), rounded(worst)].into_iter().chain(bytes.map(Value::from)).collect()
 }
 
 /// Measures the growth of resident memory while recording a run. Available only on Linux.
-fn timeline_bytes() -> Vec<Measurement> {
+fn timeline_bytes() -> Vec<Value> {
     let Some(before) = resident_bytes() else { return Vec::new() };
-    let timeline = recorded();
-    let after = resident_bytes().unwrap_or(before);
-    let steps = timeline.tip().steps().0;
-    let per_event = (after.saturating_sub(before)) / u64::from(steps.max(1));
-    let bytes = json!(after.saturating_sub(before));
-    vec![
-        measurement("timeline_bytes", bytes, "bytes"),
-        measurement("timeline_bytes_per_event", json!(per_event), "bytes"),
-    ]
+    let timeline = workload::raft_under_load(EVENTS);
+    let bytes = resident_bytes().unwrap_or(before).saturating_sub(before);
+    vec![json!(bytes), json!(bytes / u64::from(timeline.tip().steps().0.max(1)))]
 }
 
 fn resident_bytes() -> Option<u64> {
@@ -228,15 +208,15 @@ fn resident_bytes() -> Option<u64> {
     Some(kibibytes * 1_024)
 }
 
-fn link_characters() -> Result<Vec<Measurement>, CliError> {
+fn link_characters() -> Result<Vec<Value>, SessionError> {
     let mut longest = 0;
     for item in gallery() {
-        longest = longest.max(opened(&format!("#/p/{}", item.id))?.link(ViewState::default(), codec()).len());
+        longest = longest.max(open(&format!("#/p/{}", item.id))?.session.link(ViewState::default(), codec()).len());
     }
-    let mut session = opened("")?;
+    let mut session = open("")?.session;
     for number in 0..40_u16 {
         let to = session.now() + 50 * MS;
-        edit(&mut *session, Command::Advance { to })?;
+        session.apply(Command::Advance { to })?;
         let node = ProcessId(number / 4 % 5);
         let other = ProcessId((node.0 + 1) % 5);
         let action = match number % 4 {
@@ -249,32 +229,19 @@ fn link_characters() -> Result<Vec<Measurement>, CliError> {
             2 => Edit::Restart(node).into(),
             _ => Edit::Cut(node, other).into(),
         };
-        edit(&mut *session, Command::Edit(action))?;
+        session.apply(Command::Edit(action))?;
     }
-    let with_40_edits = session.link(ViewState::default(), codec()).len();
-    Ok(vec![
-        measurement("link_characters_gallery", json!(longest), "characters"),
-        measurement("link_characters_40_edits", json!(with_40_edits), "characters"),
-    ])
-}
-
-fn opened(address: &str) -> Result<Box<dyn Session>, CliError> {
-    let opened = open(address).map_err(|problem| CliError::new(crate::output::describe_problem(&problem)))?;
-    Ok(opened.session)
-}
-
-fn edit(session: &mut dyn Session, command: Command) -> Result<(), CliError> {
-    session.apply(command).map(|_| ()).map_err(|problem| CliError::new(crate::output::describe_problem(&problem)))
+    Ok(vec![json!(longest), json!(session.link(ViewState::default(), codec()).len())])
 }
 
 /// Returns the digest of one run, for comparison across machines and targets. Asserts that seeking does not change it.
-fn digest_check() -> Vec<Measurement> {
-    let mut timeline = recorded();
+fn digest_check() -> Vec<Value> {
+    let mut timeline = workload::raft_under_load(EVENTS);
     let (digest, until) = (timeline.tip().digest(), timeline.tip().time());
     timeline.seek(Moment::after(until / 2));
     timeline.seek(Moment::after(until));
     assert_eq!(timeline.world().digest(), digest, "a seek changed the run");
-    vec![measurement("digest_check", json!(format!("{digest:016x}")), "digest")]
+    vec![json!(format!("{digest:016x}"))]
 }
 
 /// Sorts `values` and returns the median.

@@ -5,7 +5,7 @@
 //! leader.
 
 use super::test::{english, sentences, timed};
-use crate::output::{CliError, Status, escape_line, print, print_json};
+use crate::output::{CliError, Status, escaped_lines, print, print_json};
 use crate::progress::Progress;
 use crate::source::read_at_most;
 use clap::Args;
@@ -37,7 +37,7 @@ pub(crate) fn execute(arguments: &CheckLogs) -> Result<Status, CliError> {
             "runs": logs.runs.iter().map(run_json).collect::<Vec<_>>(),
         }))?;
     } else {
-        print(&output_lines(&logs).iter().map(|line| escape_line(line).into_owned() + "\n").collect::<String>())?;
+        print(&escaped_lines(&output_lines(&logs)))?;
     }
     Ok(match logs.verdict() {
         LogVerdict::Valid => Status::Success,
@@ -140,12 +140,9 @@ fn history_lines(run: &LoggedRun, is_only_run: bool) -> Vec<String> {
 }
 
 fn violation_lines(violation: &LoggedViolation) -> Vec<String> {
-    let steps = violation
-        .steps
-        .iter()
-        .map(|step| timed(step.time, &format!("{} ({})", english(&step.text), step.line.place())));
+    let line = |step: &LoggedStep| timed(step.time, &format!("{} ({})", english(&step.text), step.line.place()));
     let heading = [format!("{}: {}", violation.line.place(), english(&violation.text)), english(&violation.rule_text)];
-    heading.into_iter().chain(steps).collect()
+    heading.into_iter().chain(violation.steps.iter().map(line)).collect()
 }
 
 fn line_json(line: &SourceLine) -> Value {

@@ -1,7 +1,7 @@
 //! `consistory explain`: prints a run's generated walkthrough, or with `--why` the causes of one thing in it.
 
 use crate::arguments::Explain;
-use crate::output::{CliError, Status, describe_problem, escape_line, note, print, print_json};
+use crate::output::{CliError, Status, describe_problem, escape_line, note_problem, print, print_json};
 use crate::progress::Progress;
 use crate::{halt, source};
 use consistory_kernel::Time;
@@ -28,9 +28,7 @@ pub(crate) fn execute(arguments: &Explain) -> Result<Status, CliError> {
         Some(subject) => printer.answer(subject)?,
         None => printer.walkthrough()?,
     }
-    if let Some(notice) = notice {
-        note(&describe_problem(&notice));
-    }
+    note_problem(notice.as_ref());
     source::warn_about_run(Box::new(run));
     Ok(halt::report(early_stop))
 }

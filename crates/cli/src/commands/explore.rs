@@ -1,20 +1,17 @@
 //! `consistory model-check`: bounded model checking of abstract models and of protocol implementations.
 
 use crate::arguments::Explore as Arguments;
-use crate::output;
-use crate::output::{CliError, Status, number, print, print_json};
-use crate::progress;
-use crate::protocols;
+use crate::output::{self, CliError, Status, in_english, number, plain, print, print_json};
+use crate::{progress, protocols};
 use consistory_lab::explore::models::{MODELS, ModelInfo, Parameter, Values};
 use consistory_lab::explore::{
     Bounds, Exploration, Progress, ProtocolExploration, Violation, explore_protocol, restriction,
 };
 use consistory_lab::share_link;
 use consistory_protocol_api::{AnySetup, AnySpec};
+use consistory_session::protocol_ids;
 use consistory_session::scenario::{parameters, setting_notices};
-use consistory_session::words::{Language, sentence};
 use serde_json::{Value, json};
-use std::fmt::Write;
 use std::time::Instant;
 
 /// The default limit on distinct states. At this size each takes 26 bytes, plus the queue of unexplored ones.
@@ -39,13 +36,9 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
         return explore_model(model, arguments);
     }
     let protocol = id.strip_prefix(PROTOCOL_PREFIX).unwrap_or(id);
-    run_protocol(protocols::find(protocol).ok_or_else(|| unknown_model(id))?, arguments)
-}
-
-fn unknown_model(id: &str) -> CliError {
-    let known =
-        MODELS.iter().map(|model| model.id).chain(consistory_session::protocol_ids()).collect::<Vec<_>>().join(", ");
-    CliError::new(format!("MODEL {id}: unknown model or protocol; available: {known}."))
+    let known = MODELS.iter().map(|model| model.id).chain(protocol_ids());
+    let unknown = || CliError::unknown(&format!("MODEL {id}"), "model or protocol", known);
+    run_protocol(protocols::find(protocol).ok_or_else(unknown)?, arguments)
 }
 
 fn explore_model(model: &ModelInfo, arguments: &Arguments) -> Result<Status, CliError> {
@@ -111,17 +104,13 @@ fn apply_settings(spec: &'static AnySpec, arguments: &Arguments) -> Result<(Boun
             "operations" => bounds.operations = small(20)?,
             "messages" => bounds.messages = number(1_000)?,
             "mutant" => {
-                let index = spec.mutants.iter().position(|mutant| mutant.id == value).ok_or_else(|| {
-                    let known = spec.mutants.iter().map(|mutant| mutant.id).collect::<Vec<_>>().join(", ");
-                    invalid(&format!("unknown mutant; available: {known}."))
-                })?;
-                setup.mutants |= 1 << index;
+                let known = || spec.mutants.iter().map(|mutant| mutant.id);
+                let unknown = || CliError::unknown(&format!("--set {name}={value}"), "mutant", known());
+                setup.mutants |= 1 << known().position(|id| id == value).ok_or_else(unknown)?;
             }
             _ => parameters::set(&mut setup, name, value).map_err(|problem| {
-                let message = sentence(Language::English, &problem.text, &|id| id.to_string());
-                CliError::new(format!(
-                    "--set {name}={value}: {message} Also accepted: timeouts, crashes, operations, messages, mutant."
-                ))
+                let message = in_english(&problem.text);
+                invalid(&format!("{message} Also accepted: timeouts, crashes, operations, messages, mutant."))
             })?,
         }
     }
@@ -208,31 +197,21 @@ fn to_json(explored: &Exploration, scope: &Scope, scenario: Option<&str>, second
 fn format_text(explored: &Exploration, scope: &Scope) -> String {
     let Exploration { distinct, generated, depth, .. } = explored;
     let extent = if explored.complete { "search complete within the bounds" } else { "search incomplete" };
-    let mut output = format!("{distinct} distinct states, {generated} generated, depth {depth}: {extent}.\n");
-    // Writing to a string cannot fail.
     let bounds: Vec<String> = scope.bounds.iter().map(|(name, value)| format!("{name}={value}")).collect();
-    let _ = writeln!(output, "Bounds: {}.", bounds.join(" "));
+    let mut lines = vec![format!("{distinct} distinct states, {generated} generated, depth {depth}: {extent}.")];
+    lines.push(format!("Bounds: {}.", bounds.join(" ")));
     if !explored.checked.is_empty() {
-        let _ = writeln!(output, "Invariants checked: {}.", explored.checked.join(", "));
+        lines.push(format!("Invariants checked: {}.", explored.checked.join(", ")));
     }
-    for id in &explored.reached {
-        let _ = writeln!(output, "{id} was reached.");
-    }
-    for id in &explored.unreached {
-        let _ = writeln!(output, "{id} was not reached.");
-    }
+    lines.extend(explored.reached.iter().map(|id| format!("{id} was reached.")));
+    lines.extend(explored.unreached.iter().map(|id| format!("{id} was not reached.")));
     for finding in &explored.findings {
-        let _ = writeln!(output, "\n{} is violated after {} steps:\n", finding.property, finding.length);
-        for line in finding.trace.iter().chain([&finding.state]) {
-            let _ = writeln!(output, "{line}");
-        }
+        lines.push(format!("\n{} is violated after {} steps:\n", finding.property, finding.length));
+        lines.extend(finding.trace.iter().chain([&finding.state]).cloned());
     }
-    if explored.findings.is_empty()
-        && let Some(doubt) = doubt(explored, scope)
-    {
-        let _ = writeln!(output, "Undecided: no violation was found, but {doubt}.");
-    }
-    output
+    let doubt = doubt(explored, scope).filter(|_| explored.findings.is_empty());
+    lines.extend(doubt.map(|doubt| format!("Undecided: no violation was found, but {doubt}.")));
+    lines.join("\n") + "\n"
 }
 
 /// Describes the models for `consistory list`.
@@ -259,15 +238,13 @@ fn parameter(parameter: &Parameter) -> Value {
 
 /// Formats an entry of [`models`] as text.
 pub(crate) fn format_model(model: &Value) -> String {
-    let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-    let mut output = format!("{}  {}\n  parameters\n", text(&model["id"]), text(&model["title"]));
-    for parameter in model["params"].as_array().into_iter().flatten() {
+    let line = |parameter: &Value| {
         let limits = match parameter["choices"].as_array() {
-            Some(words) => words.iter().map(text).collect::<Vec<_>>().join(", "),
+            Some(words) => words.iter().map(plain).collect::<Vec<_>>().join(", "),
             None => format!("{} to {}", parameter["min"], parameter["max"]),
         };
-        // Writing to a string cannot fail.
-        let _ = writeln!(output, "    {}={} ({limits})", text(&parameter["name"]), text(&parameter["default"]));
-    }
-    output
+        format!("    {}={} ({limits})\n", plain(&parameter["name"]), plain(&parameter["default"]))
+    };
+    let lines: String = model["params"].as_array().into_iter().flatten().map(line).collect();
+    format!("{}  {}\n  parameters\n{lines}", plain(&model["id"]), plain(&model["title"]))
 }

@@ -12,7 +12,10 @@ use consistory_session::narration::{Step, steps_until, unwritten};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{LiveRun, Opened, Overrides, Session, open_run};
 use std::fs;
-use std::path::PathBuf;
+use std::path::Path;
+
+/// The colours of the web page: an excerpt of `styles/tokens.css`, which a test keeps in sync.
+const STYLE_SHEET: &str = include_str!("../../tokens.css");
 
 pub(crate) fn execute(arguments: &Export) -> Result<Status, CliError> {
     if arguments.dir.is_some() && arguments.format != ExportFormat::Walkthrough {
@@ -22,7 +25,6 @@ pub(crate) fn execute(arguments: &Export) -> Result<Status, CliError> {
     let loaded = source::load_for(&arguments.options.scenario.name, &overrides)?;
     let theme = if arguments.dark { Theme::Dark } else { Theme::Light };
     let colours = Colours::from_style_sheet(STYLE_SHEET, theme).expect("tokens.css declares every colour");
-    let writer = Writer { format: arguments.format, dir: arguments.dir.clone().unwrap_or_default(), colours };
     let progress = Progress::spinner("running");
     let invalid = |problem| loaded.error_for(&problem, &overrides);
     let size_limited_format = limited_format(arguments.format);
@@ -46,7 +48,7 @@ pub(crate) fn execute(arguments: &Export) -> Result<Status, CliError> {
     }
     // A walkthrough is written to files, and only their paths are printed.
     let print = if arguments.format == ExportFormat::Walkthrough { print } else { print_data };
-    print(&writer.write(run)?)?;
+    print(&render(arguments, &mut run, &colours)?)?;
     Ok(halt::report(halt))
 }
 
@@ -71,59 +73,47 @@ fn limited_format(format: ExportFormat) -> Option<Format> {
     }
 }
 
-struct Writer {
-    format: ExportFormat,
-    dir: PathBuf,
-    colours: Colours,
+/// Returns what to print for a run whose cursor is at its end.
+fn render(arguments: &Export, run: &mut LiveRun, colours: &Colours) -> Result<String, CliError> {
+    let world = run.timeline().tip();
+    let names = run.timeline().names();
+    let name = |id: ProcessId| names.name(id);
+    let sentence = |text: &_| sentence(Language::English, text, &name);
+    let wording = Wording { sentence: &sentence, name: &name };
+    let processes: Vec<ProcessId> = world.process_ids().collect();
+    warn_about_settings(&run.setting_notices());
+    Ok(match arguments.format {
+        ExportFormat::Jsonl => run.trace(),
+        ExportFormat::Shiviz => shiviz(&run.events(), &wording),
+        ExportFormat::Mermaid => mermaid(&run.events(), &processes, &wording),
+        ExportFormat::Stage => embed_font(&Snapshot::captioned(run).svg(Snapshot::VIEWPORT, &wording, colours)),
+        ExportFormat::Diagram => {
+            let events = svg::labelled_events(run, run.now());
+            embed_font(&svg::diagram(&events, &processes, run.now(), &wording, colours))
+        }
+        ExportFormat::Walkthrough => write_slides(run, &arguments.dir.clone().unwrap_or_default(), &wording, colours)?,
+    })
 }
 
-/// The colours of the web page: an excerpt of `styles/tokens.css`, which a test keeps in sync.
-const STYLE_SHEET: &str = include_str!("../../tokens.css");
-
-impl Writer {
-    /// Returns what to print for a run whose cursor is at its end.
-    fn write(&self, mut run: LiveRun) -> Result<String, CliError> {
-        let world = run.timeline().tip();
-        let names = run.timeline().names();
-        let name = |id: ProcessId| names.name(id);
-        let sentence = |text: &_| sentence(Language::English, text, &name);
-        let wording = Wording { sentence: &sentence, name: &name };
-        let processes: Vec<ProcessId> = world.process_ids().collect();
-        let run = &mut run;
-        warn_about_settings(&run.setting_notices());
-        Ok(match self.format {
-            ExportFormat::Jsonl => run.trace(),
-            ExportFormat::Shiviz => shiviz(&run.events(), &wording),
-            ExportFormat::Mermaid => mermaid(&run.events(), &processes, &wording),
-            ExportFormat::Stage => {
-                embed_font(&Snapshot::captioned(run).svg(Snapshot::VIEWPORT, &wording, &self.colours))
-            }
-            ExportFormat::Diagram => embed_font(&svg::diagram(
-                &svg::labelled_events(run, run.now()),
-                &processes,
-                run.now(),
-                &wording,
-                &self.colours,
-            )),
-            ExportFormat::Walkthrough => self.write_slides(run, &wording)?,
-        })
+/// Writes one file per step of the walkthrough, and returns their paths as lines.
+fn write_slides(
+    run: &mut dyn Session,
+    dir: &Path,
+    wording: &Wording<'_>,
+    colours: &Colours,
+) -> Result<String, CliError> {
+    let invalid = |problem| CliError::new(describe_problem(&problem));
+    let slides = Slides::new(run, None, wording, colours).map_err(invalid)?;
+    if slides.steps().is_empty() {
+        return Err(CliError::new("this run has no walkthrough; add `say` statements to its scenario."));
     }
-
-    /// Writes one file per step of the walkthrough, and returns their paths as lines.
-    fn write_slides(&self, run: &mut dyn Session, wording: &Wording<'_>) -> Result<String, CliError> {
-        let invalid = |problem| CliError::new(describe_problem(&problem));
-        let slides = Slides::new(run, None, wording, &self.colours).map_err(invalid)?;
-        if slides.steps().is_empty() {
-            return Err(CliError::new("this run has no walkthrough; add `say` statements to its scenario."));
-        }
-        fs::create_dir_all(&self.dir).map_err(|error| CliError::io(&self.dir, &error))?;
-        let mut paths = String::new();
-        for index in 0..slides.steps().len() {
-            let svg = slides.step(run, index).map_err(invalid)?;
-            let path = self.dir.join(slides.file_stem(index)).with_extension("svg");
-            fs::write(&path, embed_font(&svg)).map_err(|error| CliError::io(&path, &error))?;
-            paths.extend([&path.to_string_lossy(), "\n"]);
-        }
-        Ok(paths)
+    fs::create_dir_all(dir).map_err(|error| CliError::io(dir, &error))?;
+    let mut paths = String::new();
+    for index in 0..slides.steps().len() {
+        let svg = slides.step(run, index).map_err(invalid)?;
+        let path = dir.join(slides.file_stem(index)).with_extension("svg");
+        fs::write(&path, embed_font(&svg)).map_err(|error| CliError::io(&path, &error))?;
+        paths.extend([&path.to_string_lossy(), "\n"]);
     }
+    Ok(paths)
 }

@@ -1,6 +1,6 @@
 //! `consistory link`: converts between scenarios and share links.
 
-use crate::output::{CliError, Status, describe_problem, note, print, print_data};
+use crate::output::{CliError, Status, note, note_problem, print, print_data};
 use crate::source::{Loaded, find_link, load_text, warn_about_run};
 use crate::{halt, script};
 use consistory_session::{Overrides, ViewState, codec};
@@ -23,8 +23,6 @@ pub(crate) fn decode(link: &str) -> Result<Status, CliError> {
         .ok_or_else(|| CliError::new("LINK: not a share link; copy the full URL, or its fragment starting at #."))?;
     let opened = Loaded::Address { argument: link.to_owned(), fragment }.open()?;
     print_data(&opened.session.scenario_text())?;
-    if let Some(notice) = opened.notice {
-        note(&describe_problem(&notice));
-    }
+    note_problem(opened.notice.as_ref());
     Ok(Status::Success)
 }

@@ -12,7 +12,6 @@ use consistory_session::views::metrics::COMMON;
 use consistory_session::words::{Language, sentence};
 use consistory_session::{ListInfo, ParameterInfo, ParameterType, gallery};
 use serde_json::{Value, json};
-use std::fmt::Write;
 
 pub(crate) fn execute(arguments: &List) -> Result<Status, CliError> {
     let protocols: Vec<Value> = protocols::all().map(describe).collect();
@@ -75,22 +74,17 @@ fn list_parameter(info: &ListInfo) -> Value {
 
 fn format_text(protocol: &Value) -> String {
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-    let list = |key: &str| protocol[key].as_array().cloned().unwrap_or_default();
-    let mut output = format!("{}  {}\n", text(&protocol["id"]), text(&protocol["title"]["en"]));
-    let mut section = |name: &str, lines: Vec<String>| {
-        // Writing to a string cannot fail.
-        let _ = writeln!(output, "  {name}");
-        for line in lines {
-            let _ = writeln!(output, "    {line}");
-        }
+    let section = |name: &str, key: &str, line: &dyn Fn(&Value) -> String| {
+        let lines = protocol[key].as_array().into_iter().flatten().map(|value| format!("    {}\n", line(value)));
+        format!("  {name}\n{}", lines.collect::<Vec<_>>().concat())
     };
     let pair = |one: &'static str, between: &'static str, other: &'static str| {
         move |value: &Value| format!("{}{between}{}", text(&value[one]), text(&value[other]))
     };
-    section("parameters", list("params").iter().map(pair("name", "=", "default")).collect());
-    section("properties", list("properties").iter().map(pair("id", ", ", "expect")).collect());
-    section("mutants", list("mutants").iter().map(pair("id", ", violates ", "breaks")).collect());
-    section("scenarios", list("scenarios").iter().map(text).collect());
-    section("metrics", list("metrics").iter().map(text).collect());
-    output
+    format!("{}  {}\n", text(&protocol["id"]), text(&protocol["title"]["en"]))
+        + &section("parameters", "params", &pair("name", "=", "default"))
+        + &section("properties", "properties", &pair("id", ", ", "expect"))
+        + &section("mutants", "mutants", &pair("id", ", violates ", "breaks"))
+        + &section("scenarios", "scenarios", &text)
+        + &section("metrics", "metrics", &text)
 }

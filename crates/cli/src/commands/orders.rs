@@ -88,12 +88,8 @@ fn search(mut orders: Orders, progress: &Progress) -> Result<Report, SessionErro
         let run: &dyn Session = &shortest.open(&settings)?.session;
         let link = run.checked_link(ViewState::default(), codec()).ok();
         let name = english(&trouble_name(trouble)).to_lowercase();
-        report.shortest.push(format!(
-            "shortest: {name} at {}\n  {}\n  {}\n",
-            result.level,
-            statements.join("\n  "),
-            link.as_deref().unwrap_or_default()
-        ));
+        let (lines, link_text) = (statements.join("\n  "), link.as_deref().unwrap_or_default());
+        report.shortest.push(format!("shortest: {name} at {}\n  {lines}\n  {link_text}\n", result.level));
         report.json[id]["shortest"] = json!({"statements": statements, "link": link});
     }
     Ok(report)

@@ -1,15 +1,13 @@
 //! `consistory soak`: runs protocols under random fault injection for many seeds, and expects no violation. It
 //! also reports how often each property was evaluated, and fails if that was rare.
 
-use super::counterexample::unknown_protocol;
 use crate::arguments::Soak as Arguments;
-use crate::halt;
-use crate::output::{CliError, Status, note, print, print_json};
+use crate::output::{CliError, Status, note, plain, print, print_json};
 use crate::parallel::for_each_in_order;
 use crate::progress::Progress;
-use crate::protocols;
 use crate::seeds::Seeds;
 use crate::table::{Line, aligned};
+use crate::{halt, protocols};
 use consistory_lab::{
     Coverage, PropertyCoverage, SoakError, SoakErrorKind, SoakReport, share_link, soak_with_coverage,
 };
@@ -17,7 +15,6 @@ use consistory_protocol_api::AnySpec;
 use consistory_scene::Expectation;
 use consistory_session::views::halt::Halt;
 use serde_json::{Value, json};
-use std::fmt::Write;
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
     let ids: Vec<&str> = match &arguments.protocol {
@@ -26,7 +23,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
     };
     let mut reports = Vec::new();
     for (number, id) in (1..).zip(&ids) {
-        let spec = protocols::find(id).ok_or_else(|| unknown_protocol("--protocol", id))?;
+        let spec = protocols::require("--protocol", id)?;
         let progress = Progress::runs(format!("{id} ({number} of {})", ids.len()), arguments.seeds.count());
         reports.push(soak_protocol(spec, arguments.seeds, &progress));
     }
@@ -139,10 +136,6 @@ fn rows(report: &Value) -> impl Iterator<Item = &Value> {
     report["coverage"].as_array().into_iter().flatten()
 }
 
-fn plain(value: &Value) -> String {
-    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
-}
-
 fn coverage_table(report: &Value) -> String {
     let line = |row: &Value| -> Line {
         let reasons =
@@ -157,7 +150,7 @@ fn coverage_table(report: &Value) -> String {
 }
 
 fn format_text(report: &Value) -> String {
-    let mut text = format!(
+    let totals = format!(
         "{}: {} runs, {} events, {} edits, {} operations ok, {} unknown\n",
         plain(&report["protocol"]),
         report["runs"],
@@ -166,13 +159,12 @@ fn format_text(report: &Value) -> String {
         report["operations_ok"],
         report["operations_unknown"],
     );
-    text.push_str(&coverage_table(report));
+    let text = totals + &coverage_table(report);
     let failure = &report["failure"];
     if !failure.is_null() {
         let (seed, trouble) = (&failure["seed"], plain(&failure["trouble"]));
         let (scenario, link) = (plain(&failure["scenario"]), failure["link"].as_str().unwrap_or_default());
-        // Writing to a string cannot fail.
-        let _ = write!(text, "seed {seed}: {trouble}\n\n{scenario}\n{link}\n");
+        return format!("{text}seed {seed}: {trouble}\n\n{scenario}\n{link}\n");
     }
     text
 }

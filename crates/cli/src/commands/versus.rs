@@ -2,7 +2,9 @@
 
 use crate::arguments::Versus;
 use crate::halt;
-use crate::output::{CliError, Status, describe_problem, number, print, print_json, warn_about_settings};
+use crate::output::{
+    CliError, Status, describe_problem, in_english, located, number, print, print_json, warn_about_settings,
+};
 use crate::progress::Progress;
 use crate::source::{find_link, is_file, link_or_note, read_script};
 use crate::table::{Line, aligned};
@@ -14,10 +16,8 @@ use consistory_session::analysis::verdicts::check_history;
 use consistory_session::comparison::{ComparedRun, ComparisonRun, comparisons};
 use consistory_session::views::halt::Halt;
 use consistory_session::views::history::ClientHistory;
-use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, Session, SessionError, ViewState, codec, comparison};
 use serde_json::{Map, Value, json};
-use std::fmt::Write;
 
 pub(crate) fn execute(arguments: &Versus) -> Result<Status, CliError> {
     let (mut run, progress) = open(&arguments.contest)?;
@@ -42,13 +42,10 @@ pub(crate) fn execute(arguments: &Versus) -> Result<Status, CliError> {
 /// Opens a comparison from a share link, a file, standard input or an id. The progress starts once the input has been
 /// read, so that it does not overwrite what the user types.
 fn open(argument: &str) -> Result<(ComparisonRun, Progress), CliError> {
-    let located = |name: &str, problem: &SessionError| match (problem.line, problem.column) {
-        (Some(line), Some(column)) => CliError::new(format!("{name}:{line}:{column}: {}", describe_problem(problem))),
-        _ => CliError::new(format!("{name}: {}", describe_problem(problem))),
-    };
     let start = |name: &str, run: &dyn Fn() -> Result<ComparisonRun, SessionError>| {
         let progress = Progress::spinner("comparing");
-        run().map(|run| (run, progress)).map_err(|problem| located(name, &problem))
+        let run = run().map_err(|problem| CliError::new(located(name, &problem, &describe_problem(&problem))))?;
+        Ok((run, progress))
     };
     if let Some(fragment) = find_link(argument).filter(|fragment| comparison::is_address(fragment)) {
         return start("COMPARISON", &|| comparison::open(&fragment));
@@ -94,7 +91,7 @@ impl Participant {
         let strongest = if seen.operations.is_empty() { Vec::new() } else { verdicts.strongest_models() };
         let settings = entry.contestant.settings.iter();
         Self {
-            name: english(&entry.name),
+            name: in_english(&entry.name),
             protocol: entry.contestant.protocol.clone(),
             settings: settings.map(|(name, value)| (name.clone(), json!(value))).collect(),
             left_out: entry.left_out,
@@ -113,11 +110,7 @@ fn link(session: &dyn Session) -> Option<String> {
 }
 
 fn names(properties: &[Text]) -> Vec<String> {
-    properties.iter().map(english).collect()
-}
-
-fn english(text: &Text) -> String {
-    sentence(Language::English, text, &|id| id.to_string())
+    properties.iter().map(in_english).collect()
 }
 
 fn figure(row: &Row, figures: &RunSummary) -> Value {
@@ -137,47 +130,42 @@ fn in_unit(value: Option<u64>, unit: Unit) -> Value {
 }
 
 fn to_json(run: &ComparisonRun, participants: &[Participant], link: Option<&str>) -> Value {
-    let contestants: Vec<Value> = participants
-        .iter()
-        .map(|participant| {
-            let figures: Map<String, Value> = ROWS
-                .iter()
-                .map(|row| (row.id.to_owned(), figure(row, &participant.figures)))
-                .chain(participant.figures.own.iter().map(|one| (one.id.to_owned(), own(one))))
-                .collect();
-            let mut value = json!({
-                "protocol": participant.protocol,
-                "settings": participant.settings,
-                "left_out": participant.left_out,
-                "figures": figures,
-                "strongest": participant.strongest,
-                "cap": {
-                    "kept": participant.cap.map(CapOutcome::id),
-                    "asked": participant.cap.map_or(0, |cap| cap.asked),
-                    "answered": participant.cap.map_or(0, |cap| cap.answered),
-                },
-                "violated": names(&participant.figures.violated),
-                "given_up": names(&participant.figures.given_up),
-                "link": participant.link,
-            });
-            if let Some(halt) = participant.halt {
-                value["halted"] = json!({"limit": halt.limit, "at_us": halt.time, "note": halt::describe(halt)});
-            }
-            value
-        })
-        .collect();
+    let contestant = |participant: &Participant| {
+        let common = ROWS.iter().map(|row| (row.id, figure(row, &participant.figures)));
+        let figures: Value = common.chain(participant.figures.own.iter().map(|one| (one.id, own(one)))).collect();
+        let mut value = json!({
+            "protocol": participant.protocol,
+            "settings": participant.settings,
+            "left_out": participant.left_out,
+            "figures": figures,
+            "strongest": participant.strongest,
+            "cap": {
+                "kept": participant.cap.map(CapOutcome::id),
+                "asked": participant.cap.map_or(0, |cap| cap.asked),
+                "answered": participant.cap.map_or(0, |cap| cap.answered),
+            },
+            "violated": names(&participant.figures.violated),
+            "given_up": names(&participant.figures.given_up),
+            "link": participant.link,
+        });
+        if let Some(halt) = participant.halt {
+            value["halted"] = json!({"limit": halt.limit, "at_us": halt.time, "note": halt::describe(halt)});
+        }
+        value
+    };
     json!({
         "until_us": participants.iter().map(|participant| participant.until).max(),
         "digest": format!("{:016x}", run.digest()),
-        "contestants": contestants,
+        "contestants": participants.iter().map(contestant).collect::<Value>(),
         "link": link,
     })
 }
 
 fn format_table(participants: &[Participant], link: Option<&str>) -> String {
     let figures: Vec<RunSummary> = participants.iter().map(|participant| participant.figures.clone()).collect();
-    let mut lines: Vec<Line> =
-        vec![(String::new(), participants.iter().map(|participant| participant.name.clone()).collect())];
+    let texts =
+        |name: &str, cell: &dyn Fn(&Participant) -> String| (name.to_owned(), participants.iter().map(cell).collect());
+    let mut lines: Vec<Line> = vec![texts("", &|participant| participant.name.clone())];
     for row in &ROWS {
         let cell = |(metrics, is_best): (&RunSummary, bool)| match figure(row, metrics) {
             Value::Null => "–".to_owned(),
@@ -187,27 +175,17 @@ fn format_table(participants: &[Participant], link: Option<&str>) -> String {
         lines.push((row.id.to_owned(), figures.iter().zip(best(row, &figures)).map(cell).collect()));
     }
     for row in protocol_rows(&figures) {
-        lines.push((
-            row[0].id.to_owned(),
-            row.iter().map(|one| one.value.map_or("–".to_owned(), |_| own(one).to_string())).collect(),
-        ));
+        let cells = row.iter().map(|one| one.value.map_or("–".to_owned(), |_| own(one).to_string()));
+        lines.push((row[0].id.to_owned(), cells.collect()));
     }
     let joined = |list: &[String]| if list.is_empty() { "–".to_owned() } else { list.join("; ") };
-    let texts =
-        |name: &str, cell: &dyn Fn(&Participant) -> String| (name.to_owned(), participants.iter().map(cell).collect());
     lines.push(texts("strongest", &|participant| joined(&participant.strongest)));
     lines.push(texts("cap", &|participant| participant.cap.map_or("–", CapOutcome::id).to_owned()));
     lines.push(texts("violated", &|participant| joined(&names(&participant.figures.violated))));
     lines.push(texts("given up", &|participant| joined(&names(&participant.figures.given_up))));
     lines.push(texts("left out", &|participant| participant.left_out.to_string()));
-    let mut output = aligned(&lines);
-    // Writing to a string cannot fail.
-    let _ = writeln!(output, "* best value");
-    for participant in participants {
-        if let Some(halt) = participant.halt {
-            let _ = writeln!(output, "note  {}: {} Its figures end there.", participant.name, halt::describe(halt));
-        }
-    }
-    let _ = writeln!(output, "link  {}", link.unwrap_or("none"));
-    output
+    let notes = participants.iter().filter_map(|Participant { name, halt, .. }| {
+        halt.map(|halt| format!("note  {name}: {} Its figures end there.\n", halt::describe(halt)))
+    });
+    format!("{}* best value\n{}link  {}\n", aligned(&lines), notes.collect::<String>(), link.unwrap_or("none"))
 }

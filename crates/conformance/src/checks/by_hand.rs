@@ -1,8 +1,9 @@
 //! Plays random games by hand, with the choices that the page offers.
 
 use super::narration::is_translatable;
-use crate::random_play::{RandomPlay, pick};
+use crate::random_play::RandomPlay;
 use crate::scenarios::open_printed;
+use crate::statements::pick;
 use crate::suite::Suite;
 use consistory_kernel::{
     AnyWorld, Chooser, Edit, Fault, FaultSet, Journal, MessageAction, PlayMode, ProcessId, Purpose,

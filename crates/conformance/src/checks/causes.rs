@@ -31,30 +31,21 @@ fn check_cause(run: &LiveRun, cause: &Cause, until: StepId) -> Result<(), &'stat
     let record = timeline.record(cause.event).filter(|record| record.time == cause.time && cause.event <= until);
     let record = record.ok_or("a cause is not tied to an earlier event")?;
     let status_then = |node| status(run, node, cause.event);
+    let had_status = |node, wanted| status_then(node) == Some(wanted);
+    let is_edit = matches!(record.kind, StepKind::Edit | StepKind::Fault);
     match &cause.kind {
         CauseKind::Rule(_) | CauseKind::Reaction(_) | CauseKind::Declined => {
             // An edit such as `heal all` restarts several nodes.
-            let may_be_elsewhere = matches!(record.kind, StepKind::Edit | StepKind::Fault);
-            require(record.actor == cause.process || may_be_elsewhere, "a decision is attributed to another process")
+            require(record.actor == cause.process || is_edit, "a decision is attributed to another process")
         }
-        CauseKind::Action(_) => {
-            require(matches!(record.kind, StepKind::Edit | StepKind::Fault), "an action is no edit")
-        }
+        CauseKind::Action(_) => require(is_edit, "an action is no edit"),
         CauseKind::Stopped(messages) => check_obstacle(run, cause, messages, until),
-        CauseKind::Silent(_, silent) => {
-            require(status_then(cause.process) == Some(*silent), "a silent node was running")
-        }
-        CauseKind::Suspicion(suspect, told) => {
-            require(status_then(*suspect) == Some(*told), "a suspect has another status")
-        }
-        CauseKind::Restarted => {
-            require(status_then(cause.process) == Some(ProcessStatus::Crashed), "a node had not crashed")
-        }
-        CauseKind::WasPaused => {
-            require(status_then(cause.process) == Some(ProcessStatus::Paused), "a node was not paused")
-        }
+        CauseKind::Silent(_, silent) => require(had_status(cause.process, *silent), "a silent node was running"),
+        CauseKind::Suspicion(suspect, told) => require(had_status(*suspect, *told), "a suspect has another status"),
+        CauseKind::Restarted => require(had_status(cause.process, ProcessStatus::Crashed), "a node had not crashed"),
+        CauseKind::WasPaused => require(had_status(cause.process, ProcessStatus::Paused), "a node was not paused"),
         CauseKind::Recovered(suspect) => {
-            require(status_then(*suspect) == Some(ProcessStatus::Up), "a suspect has not recovered")
+            require(had_status(*suspect, ProcessStatus::Up), "a suspect has not recovered")
         }
         CauseKind::Forgotten => {
             let is_down = matches!(status_then(cause.process), Some(ProcessStatus::Crashed | ProcessStatus::Absent));

@@ -124,8 +124,8 @@ fn has_separate_cards(layout: &Layout) -> bool {
     })
 }
 
-/// Returns the defects of a scenario's diagram, and adds the labels of its messages to `labels`. `is_first` is set
-/// for the protocol's first scenario. That scenario must fit without scrolling, except on a phone.
+/// Returns the defects of a scenario's diagram. `is_first` is set for the protocol's first scenario. That scenario
+/// must fit without scrolling, except on a phone.
 fn layout_defects(session: &mut LiveRun, is_first: bool) -> BTreeSet<String> {
     seek(session, 0);
     // The layouts at the start, without any partition. The cards must stay in these places.

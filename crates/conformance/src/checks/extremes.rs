@@ -1,9 +1,9 @@
 //! Outside a protocol's failure model and with extreme parameters, properties may fail, but neither the run nor its
 //! views may panic.
 
-use crate::statements::{FAULTS, execute};
+use crate::statements::{FAULTS, draw, execute};
 use crate::suite::Suite;
-use consistory_kernel::{Chooser, Journal, MS, Moment, ParameterKind, ProcessId, Purpose, Setting, StepId};
+use consistory_kernel::{Chooser, Journal, MS, Moment, ParameterKind, ProcessId, Setting, StepId};
 use consistory_protocol_api::{AnySpec, scene_builder};
 use consistory_sampling as sampling;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -51,11 +51,7 @@ pub fn extremes_cause_no_panic(suite: &Suite) -> Vec<String> {
 /// the number of events in the run.
 fn run(spec: &'static AnySpec, seed: u64) -> u32 {
     let mut rng = Chooser::seeded(seed);
-    // Draws a random index in `0..count`.
-    let mut draw = |count: usize| {
-        let from_one = rng.range(Purpose::Faults, 1, count as u64);
-        usize::try_from(from_one).expect("the number is at most `count`") - 1
-    };
+    let mut draw = |count| draw(&mut rng, count);
     let mut setup = spec.defaults();
     setup.seed = seed;
     let ordinary_nodes = [1, 2, 3, 6][draw(4)];

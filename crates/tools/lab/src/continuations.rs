@@ -44,14 +44,11 @@ impl Continuations {
         if run.edits.len() <= original_edits {
             return run;
         }
-        let never_stop = |_: &AnyWorld| false;
-        let (world, _) = run.execute(never_stop);
-        let StepId(step_count) = world.steps();
-        let steps_per_attempt = step_count.max(1);
-        let attempts = steps_max / steps_per_attempt;
+        let StepId(steps) = run.execute(|_| false).0.steps();
+        let attempts = steps_max / steps.max(1);
         // The edits of the original run must stay, and so must the edit that gives the continuation its seed.
-        let is_reseeded = run.edits.get(original_edits).is_some_and(|(_, edit)| edit.new_seed().is_some());
-        let fixed_edits = if is_reseeded { original_edits + 1 } else { original_edits };
+        let is_reseeded = run.edits[original_edits].1.new_seed().is_some();
+        let fixed_edits = original_edits + usize::from(is_reseeded);
         let mut shrinker = Shrinker::keeping(run, Some(fixed_edits));
         let try_candidate = |candidate: &Run| {
             // Reject a candidate with a different initial seed, because that seed would also change the original run.

@@ -41,14 +41,8 @@ impl<'a> Futures<'a> {
         let violation = timeline.tip().violations().iter().find(|violation| violation.property == property)?;
         let first = timeline.world_at(timeline.current(), Moment { time: 0, ties: 0 })?.steps().0 - 1;
         let steps = first..=violation.step.0.max(first);
-        Some(Self {
-            setup,
-            timeline,
-            property,
-            steps,
-            end: violation.time + MARGIN,
-            fault_interval: Some(FAULT_INTERVAL),
-        })
+        let end = violation.time + MARGIN;
+        Some(Self { setup, timeline, property, steps, end, fault_interval: Some(FAULT_INTERVAL) })
     }
 
     /// Makes the futures inject no faults, so that only their timing and their choices differ.

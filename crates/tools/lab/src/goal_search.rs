@@ -53,17 +53,10 @@ impl GoalSearch {
         let (halt, memory) = (injector.halt(), injector.world().memory());
         let run = injector.into_run();
         let found = is_candidate.get().then(|| self.until_goal(&run, kept)).flatten();
-        Trial {
-            found: found.map(|run| {
-                Minimiser::new(
-                    Wanted::Goal { search: Box::new(self.clone()), kept },
-                    Shrinker::keeping(run, Some(kept)),
-                )
-            }),
-            faults: run.edits[kept..].iter().filter(|(_, edit)| Role::of(edit) == Role::Fault).count(),
-            halt,
-            memory,
-        }
+        let wanted = || Wanted::Goal { search: Box::new(self.clone()), kept };
+        let found = found.map(|run| Minimiser::new(wanted(), Shrinker::keeping(run, Some(kept))));
+        let faults = run.edits[kept..].iter().filter(|(_, edit)| Role::of(edit) == Role::Fault).count();
+        Trial { found, faults, halt, memory }
     }
 
     fn injector(&self, seed: u32) -> FaultInjector {

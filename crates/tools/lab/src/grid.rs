@@ -69,12 +69,8 @@ fn split(list: &str) -> Vec<String> {
     let separators: &[char] = if has_semicolons { &[';', '；'] } else { &[',', '，', '、'] };
     let mut values = Vec::<String>::new();
     let mut is_open = false;
-    for piece in list
-        .split(['\n', '\t'])
-        .flat_map(|line| line.split(separators))
-        .map(str::trim)
-        .filter(|piece| !piece.is_empty())
-    {
+    let pieces = list.split(['\n', '\t']).flat_map(|line| line.split(separators)).map(str::trim);
+    for piece in pieces.filter(|piece| !piece.is_empty()) {
         match values.last_mut() {
             Some(previous) if is_open => previous.extend([",", piece]),
             _ => values.push(piece.to_owned()),

@@ -4,6 +4,7 @@
 //! uniform mix does not.
 
 use crate::rng::Rng;
+use Strategy::{ContestedElections, LeaderChurn, Reordering, Swarm};
 use consistory_kernel::{ClientPolicy, Fault, Latency, MS, ParameterKind, Setting, Time};
 use consistory_protocol_api::{AnySetup, AnySpec, FailureModel};
 
@@ -41,6 +42,7 @@ pub(crate) enum Action {
     Reordering,
 }
 
+/// The actions in the order of their declaration.
 const ACTIONS: [Action; 25] = [
     Action::Invoke,
     Action::Crash,
@@ -101,15 +103,9 @@ pub(crate) struct FaultProfile {
 
 impl FaultProfile {
     pub(crate) fn draw(rng: &mut Rng) -> Self {
-        let styles = [
-            Strategy::Swarm,
-            Strategy::Swarm,
-            Strategy::Swarm,
-            Strategy::LeaderChurn,
-            Strategy::ContestedElections,
-            Strategy::Reordering,
-        ];
-        let strategy = rng.pick(&styles);
+        use Action::{CrashRestart, Cut, FailLeader, Heal, Invoke, Message, Restart, SimultaneousTimeouts, TimeOut};
+
+        let strategy = rng.pick(&[Swarm, Swarm, Swarm, LeaderChurn, ContestedElections, Reordering]);
         let actions = rng.pick(&[8, 20, 20, 50, 50, 120]);
         let mut profile = Self {
             strategy,
@@ -121,36 +117,21 @@ impl FaultProfile {
             spares_majority: rng.percent(50),
         };
         match strategy {
-            Strategy::Swarm => profile.swarm(rng),
-            Strategy::LeaderChurn => {
-                profile.set_weights(&[
-                    (Action::FailLeader, 6),
-                    (Action::Invoke, 2),
-                    (Action::TimeOut, 1),
-                    (Action::Restart, 1),
-                ]);
+            Swarm => profile.swarm(rng),
+            LeaderChurn => {
+                profile.set_weights(&[(FailLeader, 6), (Invoke, 2), (TimeOut, 1), (Restart, 1)]);
                 profile.leader_target_percent = 90;
                 profile.leader_wait_percent = 80;
                 profile.spares_majority = false;
             }
-            Strategy::ContestedElections => {
-                profile.set_weights(&[
-                    (Action::SimultaneousTimeouts, 2),
-                    (Action::CrashRestart, 8),
-                    (Action::Invoke, 1),
-                ]);
+            ContestedElections => {
+                profile.set_weights(&[(SimultaneousTimeouts, 2), (CrashRestart, 8), (Invoke, 1)]);
                 profile.leader_target_percent = 0;
                 profile.leader_wait_percent = 0;
                 profile.gap = rng.pick(&[10, 20]) * MS;
             }
-            Strategy::Reordering => {
-                profile.set_weights(&[
-                    (Action::Invoke, 8),
-                    (Action::Message, 4),
-                    (Action::FailLeader, 1),
-                    (Action::Cut, 1),
-                    (Action::Heal, 1),
-                ]);
+            Reordering => {
+                profile.set_weights(&[(Invoke, 8), (Message, 4), (FailLeader, 1), (Cut, 1), (Heal, 1)]);
                 profile.leader_wait_percent = 0;
                 profile.gap = rng.pick(&[10, 40]) * MS;
                 profile.actions = 120;
@@ -165,25 +146,18 @@ impl FaultProfile {
             *weight = rng.pick(&[0, 0, 0, 1, 2, 5]);
         }
         // Faults must also end sometimes, or the run soon stops making progress.
-        let invoke = rng.pick(&[1, 3, 8]);
-        let restart = rng.pick(&[1, 3, 6]);
-        let resume = rng.pick(&[1, 3]);
-        let restore = rng.pick(&[0, 1]);
-        let heal = rng.pick(&[1, 2]);
         self.set_weights(&[
-            (Action::Invoke, invoke),
-            (Action::Restart, restart),
-            (Action::Resume, resume),
-            (Action::Restore, restore),
-            (Action::Heal, heal),
+            (Action::Invoke, rng.pick(&[1, 3, 8])),
+            (Action::Restart, rng.pick(&[1, 3, 6])),
+            (Action::Resume, rng.pick(&[1, 3])),
+            (Action::Restore, rng.pick(&[0, 1])),
+            (Action::Heal, rng.pick(&[1, 2])),
         ]);
     }
 
     fn set_weights(&mut self, weights: &[(Action, u64)]) {
         for (act, weight) in weights {
-            if let Some(index) = ACTIONS.iter().position(|known| known == act) {
-                self.weights[index] = *weight;
-            }
+            self.weights[*act as usize] = *weight;
         }
     }
 

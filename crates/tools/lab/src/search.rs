@@ -114,17 +114,10 @@ impl Search {
     }
 }
 
-/// What a run must still show after it is shrunk.
+/// What a run must still show after it is shrunk. A goal must be met after the `kept` edits of the given run.
 pub(crate) enum Wanted {
-    Violation {
-        property: u8,
-        seed: u32,
-    },
-    /// The goal, after the `kept` edits of the given run.
-    Goal {
-        search: Box<GoalSearch>,
-        kept: usize,
-    },
+    Violation { property: u8, seed: u32 },
+    Goal { search: Box<GoalSearch>, kept: usize },
 }
 
 /// A successful run that is being shrunk.

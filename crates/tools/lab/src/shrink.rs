@@ -142,25 +142,24 @@ impl Shrinker {
     fn advance(&mut self, is_accepted: bool) -> bool {
         self.seeds = 0;
         let (first, edits) = (self.kept.unwrap_or(0), self.best.edits.len());
-        self.reduction = match self.reduction {
+        let next = match self.reduction {
             Reduction::Setup(part) if part + 1 < SETUP_PARTS + self.best.setup.spec.parameters().len() => {
                 Reduction::Setup(part + 1)
             }
             Reduction::Setup(_) => Reduction::Edits { size: (edits - first).div_ceil(2), from: first },
-            Reduction::Edits { size, from } => {
-                Reduction::Edits { size, from: if is_accepted { from } else { from + size } }
-            }
-            Reduction::Gap(index) => Reduction::Gap(if is_accepted { index } else { index + 1 }),
-            Reduction::Process(later) => Reduction::Process(if is_accepted { later } else { later + 1 }),
+            same if is_accepted => same,
+            Reduction::Edits { size, from } => Reduction::Edits { size, from: from + size },
+            Reduction::Gap(index) => Reduction::Gap(index + 1),
+            Reduction::Process(later) => Reduction::Process(later + 1),
         };
-        match self.reduction {
+        self.reduction = match next {
             Reduction::Edits { size, from } if from >= edits && size > 1 => {
-                self.reduction = Reduction::Edits { size: size / 2, from: first };
+                Reduction::Edits { size: size / 2, from: first }
             }
-            Reduction::Edits { from, .. } if from >= edits => self.reduction = Reduction::Gap(first),
-            Reduction::Gap(index) if index >= edits => self.reduction = Reduction::Process(0),
-            Reduction::Setup(_) | Reduction::Edits { .. } | Reduction::Gap(_) | Reduction::Process(_) => {}
-        }
+            Reduction::Edits { from, .. } if from >= edits => Reduction::Gap(first),
+            Reduction::Gap(index) if index >= edits => Reduction::Process(0),
+            Reduction::Setup(_) | Reduction::Edits { .. } | Reduction::Gap(_) | Reduction::Process(_) => next,
+        };
         if !matches!(self.reduction, Reduction::Process(later) if later >= processes(&self.best)) {
             return true;
         }

@@ -3,7 +3,7 @@
 use crate::coverage::{Coverage, ORACLE};
 use crate::injector::OBJECTS;
 use crate::{DiskFaults, FaultInjector, Run};
-use consistory_kernel::{AnyWorld, Counters, Limit, MS, OpKind, Time};
+use consistory_kernel::{AnyWorld, Counters, Limit, MS, OpKind, ProcessId, Time};
 use consistory_protocol_api::AnySpec;
 use consistory_protocol_api::oracle::OracleError;
 use consistory_scene::Expectation;
@@ -43,11 +43,8 @@ pub struct SoakError {
 impl fmt::Debug for SoakError {
     /// Omits the run, which the seed reproduces.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter
-            .debug_struct("SoakError")
-            .field("seed", &self.seed)
-            .field("trouble", &self.trouble)
-            .finish_non_exhaustive()
+        let Self { seed, trouble, .. } = self;
+        formatter.debug_struct("SoakError").field("seed", seed).field("trouble", trouble).finish_non_exhaustive()
     }
 }
 
@@ -134,7 +131,7 @@ pub fn run_oracle(spec: &'static AnySpec, seed: u64, mutants: u32) -> Result<(),
     let mut injector = FaultInjector::new(spec, seed, mutants, DiskFaults::Kept);
     injector.inject(&|world| world.halted().is_some());
     heal(&mut injector);
-    injector.run_until(RECOVERY_TIME, |world| waiting(spec, world).is_none());
+    await_clients(&mut injector);
     // A mutant may never recover. The oracle is consulted all the same.
     let _ = await_liveness(&mut injector);
     consult_oracle(&mut injector)
@@ -142,10 +139,12 @@ pub fn run_oracle(spec: &'static AnySpec, seed: u64, mutants: u32) -> Result<(),
 
 fn run_phases(injector: &mut FaultInjector, coverage: &mut Coverage) -> Result<(), SoakErrorKind> {
     let spec = injector.spec();
-    injector.inject(&|world| first_failure(spec, world).is_some());
+    injector.inject(&|world| check_safety(spec, world).is_err());
     check_safety(spec, injector.world())?;
     heal(injector);
-    await_clients(injector)?;
+    if let Some(client) = await_clients(injector) {
+        return Err(SoakErrorKind::Waits(spec.names_of(injector.world()).name(client)));
+    }
     if spec.has_clients() && liveness_properties(spec).all(|index| liveness_excuse(injector, index).is_none()) {
         // Earlier requests may have been lost with the nodes that received them, leaving nothing to decide.
         write(injector)?;
@@ -182,7 +181,7 @@ fn consult_oracle(injector: &mut FaultInjector) -> Result<(), OracleError> {
     for key in 0..OBJECTS {
         for kind in [OpKind::Read, OpKind::ReadList] {
             if injector.read(kind, key) {
-                injector.run_until(RECOVERY_TIME, |world| waiting(spec, world).is_none());
+                await_clients(injector);
             }
         }
     }
@@ -215,13 +214,6 @@ fn check_majority_available(injector: &mut FaultInjector) -> Result<(), SoakErro
     await_liveness(injector)
 }
 
-/// Waits until no client has a pending operation.
-fn await_clients(injector: &mut FaultInjector) -> Result<(), SoakErrorKind> {
-    let spec = injector.spec();
-    injector.run_until(RECOVERY_TIME, |world| waiting(spec, world).is_none());
-    waiting(spec, injector.world()).map_or(Ok(()), |client| Err(SoakErrorKind::Waits(client)))
-}
-
 /// Retries a write until it succeeds. One may fail because a timer armed under the earlier parameters can still end a
 /// term.
 fn write(injector: &mut FaultInjector) -> Result<(), SoakErrorKind> {
@@ -232,7 +224,7 @@ fn write(injector: &mut FaultInjector) -> Result<(), SoakErrorKind> {
         if !injector.write() || injector.world().time() > deadline {
             return Err(SoakErrorKind::WriteFailed);
         }
-        injector.run_until(RECOVERY_TIME, |world| waiting(spec, world).is_none());
+        await_clients(injector);
         check_safety(spec, injector.world())?;
     }
     Ok(())
@@ -267,21 +259,17 @@ fn liveness_excuse(injector: &FaultInjector, index: usize) -> Option<&'static st
 }
 
 fn check_safety(spec: &'static AnySpec, world: &AnyWorld) -> Result<(), SoakErrorKind> {
-    match first_failure(spec, world) {
-        Some(kind) => Err(kind),
-        None => Ok(()),
-    }
-}
-
-fn first_failure(spec: &'static AnySpec, world: &AnyWorld) -> Option<SoakErrorKind> {
     let property = world.violations().first().map(|violation| spec.properties[usize::from(violation.property)].id);
-    property.map(SoakErrorKind::Violated).or_else(|| world.halted().map(SoakErrorKind::Halted))
+    property.map(SoakErrorKind::Violated).or_else(|| world.halted().map(SoakErrorKind::Halted)).map_or(Ok(()), Err)
 }
 
-/// Returns the name of the first client that has a pending operation.
-fn waiting(spec: &'static AnySpec, world: &AnyWorld) -> Option<String> {
-    let waits = |id: &_| world.client(*id).is_some_and(|client| client.pending.is_some());
-    world.process_ids().find(waits).map(|id| spec.names_of(world).name(id))
+/// Waits until no client has a pending operation. If that takes too long, returns the first client that has one.
+fn await_clients(injector: &mut FaultInjector) -> Option<ProcessId> {
+    let waiting = |world: &AnyWorld| {
+        world.process_ids().find(|id| world.client(*id).is_some_and(|client| client.pending.is_some()))
+    };
+    injector.run_until(RECOVERY_TIME, |world| waiting(world).is_none());
+    waiting(injector.world())
 }
 
 #[cfg(test)]

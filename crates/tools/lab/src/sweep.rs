@@ -79,13 +79,8 @@ pub fn run_seed(
     let skipped_actions = run.timeline().attempts().iter().filter(|attempt| attempt.is_skipped).count();
     let memory = run.timeline().tip().memory();
     if let Some(halt) = Halt::of(run.timeline()) {
-        return Ok(SeedOutcome {
-            sample: Sample { seed, values: vec![Vec::new(); metrics.len()] },
-            halt: Some(halt),
-            unmet_line: None,
-            skipped_actions,
-            memory,
-        });
+        let sample = Sample { seed, values: vec![Vec::new(); metrics.len()] };
+        return Ok(SeedOutcome { sample, halt: Some(halt), unmet_line: None, skipped_actions, memory });
     }
     let expectations = run.expectations();
     let unmet_line = expectations.unmet.iter().find_map(|unmet| unmet.line).or(expectations.unreached.first().copied());

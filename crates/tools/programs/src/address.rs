@@ -11,6 +11,9 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 const PREFIX: &str = "#/code";
+/// The values of the field `version`. An address without it has the first version.
+const VERSIONS: [(&str, Version); 4] =
+    [("2", Version::Second), ("3", Version::Third), ("4", Version::Fourth), ("5", Version::Fifth)];
 
 /// A URL fragment that starts with `#/code`. It can contain a script, but never a command.
 #[derive(Clone, Debug, PartialEq)]
@@ -69,14 +72,9 @@ impl Address {
         let mut pairs: BTreeMap<String, String> = form_urlencoded::parse(query.as_bytes()).into_owned().collect();
         let source = unpack_text(&pairs.remove("text").unwrap_or_default(), Script::BYTES_MAX, Script::too_large)?;
         let run = pairs.remove("run");
-        let version = match pairs.remove("version").as_deref() {
-            None => Version::First,
-            Some("2") => Version::Second,
-            Some("3") => Version::Third,
-            Some("4") => Version::Fourth,
-            Some("5") => Version::Fifth,
-            Some(_) => return Err(SessionError::new(Text::key("program.address.newer"))),
-        };
+        let find = |number: String| VERSIONS.into_iter().find(|(known, _)| *known == number).map(|(_, found)| found);
+        let version = pairs.remove("version").map_or(Some(Version::First), find);
+        let version = version.ok_or_else(|| SessionError::new(Text::key("program.address.newer")))?;
         let mut options = Options::parse(pairs.iter().map(|(name, value)| (name.as_str(), value.as_str())))?;
         options.version = version;
         Ok(Self::Shared { options: Box::new(options), source: Script::decode(source.as_bytes())?, run })
@@ -109,13 +107,8 @@ impl fmt::Display for Address {
             Self::Challenge(challenge) => formatter.write_str(&challenge.address()),
             Self::Shared { options, source, run } => {
                 let mut query = form_urlencoded::Serializer::new(String::new());
-                let version = match options.version {
-                    Version::First => None,
-                    Version::Second => Some(("version", "2")),
-                    Version::Third => Some(("version", "3")),
-                    Version::Fourth => Some(("version", "4")),
-                    Version::Fifth => Some(("version", "5")),
-                };
+                let version = VERSIONS.into_iter().find(|(_, version)| *version == options.version);
+                let version = version.map(|(number, _)| ("version", number));
                 query.extend_pairs(options.pairs().chain(version)).extend_pairs(run.iter().map(|run| ("run", run)));
                 write!(formatter, "{PREFIX}/shared?{}", query.append_pair("text", &pack_text(source)).finish())
             }

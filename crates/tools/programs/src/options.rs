@@ -10,7 +10,9 @@ use consistory_scene::{Text, text};
 use consistory_session::SessionError;
 use consistory_session::words::args::plain;
 use std::collections::BTreeMap;
+use std::fmt::Display;
 use std::ops::RangeInclusive;
+use std::str::FromStr;
 
 pub(crate) const SECOND: Time = 1_000 * MS;
 pub(crate) const NODES_MAX: u16 = 49;
@@ -110,6 +112,21 @@ pub(crate) enum Nemesis {
     Scripted(Schedule),
 }
 
+const NEMESES: [(&str, Nemesis); 12] = [
+    ("partition", Nemesis::Partition),
+    ("kill", Nemesis::Kill),
+    ("isolate", Nemesis::Isolate),
+    ("failover", Nemesis::Failover),
+    ("two-candidates", Nemesis::Scripted(Schedule::TwoCandidates)),
+    ("voter-restart", Nemesis::Scripted(Schedule::VoterRestart)),
+    ("late-append", Nemesis::Scripted(Schedule::LateAppend)),
+    ("figure-8", Nemesis::Scripted(Schedule::Figure8)),
+    ("shorter-log", Nemesis::Scripted(Schedule::ShorterLog)),
+    ("split-vote", Nemesis::Scripted(Schedule::SplitVote)),
+    ("catch-up", Nemesis::Scripted(Schedule::CatchUp)),
+    ("second-term", Nemesis::Scripted(Schedule::SecondTerm)),
+];
+
 impl Options {
     /// Returns the defaults for a workload.
     pub fn new(workload: Workload) -> Self {
@@ -204,9 +221,8 @@ impl Options {
     }
 
     pub(crate) fn schedule(&self) -> Option<Schedule> {
-        self.nemeses
-            .iter()
-            .find_map(|nemesis| if let Nemesis::Scripted(schedule) = nemesis { Some(*schedule) } else { None })
+        let mut nemeses = self.nemeses.iter();
+        nemeses.find_map(|nemesis| if let Nemesis::Scripted(schedule) = nemesis { Some(*schedule) } else { None })
     }
 
     /// Returns whether each request goes to a random node, so that few clients reach all nodes.
@@ -272,11 +288,7 @@ impl Reader {
         parse(&value).map(Some).ok_or_else(|| SessionError::new(text.with("value", plain(abridged(&value, 40)))))
     }
 
-    fn integer<T: std::str::FromStr + std::fmt::Display + Ord>(
-        &mut self,
-        name: &str,
-        range: RangeInclusive<T>,
-    ) -> Read<T> {
+    fn integer<T: FromStr + Display + Ord>(&mut self, name: &str, range: RangeInclusive<T>) -> Read<T> {
         let allowed = format!("{}–{}", range.start(), range.end());
         self.take(name, &allowed, |text| text.parse().ok().filter(|number| range.contains(number)))
     }
@@ -333,28 +345,9 @@ impl Reader {
     }
 
     fn nemeses(&mut self) -> Read<Vec<Nemesis>> {
-        let nemesis = |name: &str| match name.trim() {
-            "partition" => Some(Nemesis::Partition),
-            "isolate" => Some(Nemesis::Isolate),
-            "kill" => Some(Nemesis::Kill),
-            "failover" => Some(Nemesis::Failover),
-            "two-candidates" => Some(Nemesis::Scripted(Schedule::TwoCandidates)),
-            "voter-restart" => Some(Nemesis::Scripted(Schedule::VoterRestart)),
-            "late-append" => Some(Nemesis::Scripted(Schedule::LateAppend)),
-            "figure-8" => Some(Nemesis::Scripted(Schedule::Figure8)),
-            "second-term" => Some(Nemesis::Scripted(Schedule::SecondTerm)),
-            "shorter-log" => Some(Nemesis::Scripted(Schedule::ShorterLog)),
-            "split-vote" => Some(Nemesis::Scripted(Schedule::SplitVote)),
-            "catch-up" => Some(Nemesis::Scripted(Schedule::CatchUp)),
-            _ => None,
-        };
+        let nemesis = |name: &str| NEMESES.into_iter().find(|(known, _)| *known == name.trim()).map(|(_, found)| found);
         let list = |text: &str| text.split(',').filter(|name| *name != "none").map(nemesis).collect();
-        self.take(
-            "nemesis",
-            "partition, kill, isolate, failover, two-candidates, voter-restart, late-append, figure-8, shorter-log, \
-             split-vote, catch-up, second-term, none",
-            list,
-        )
+        self.take("nemesis", &(NEMESES.map(|(name, _)| name).join(", ") + ", none"), list)
     }
 }
 

@@ -1,11 +1,10 @@
 //! Formats transaction anomalies: the name, the transactions involved, and one sentence per edge.
 
+use crate::output::in_english;
 use consistory_checks::{Anomaly, ConsistencyModel, History, Operation, Step, TransactionId};
-use consistory_scene::{Arg, Text};
+use consistory_scene::Arg;
 use consistory_session::analysis::anomalies::{describe_step, name_with_id};
-use consistory_session::words::{Language, sentence};
 use serde_json::{Value as Json, json};
-use std::fmt::Write;
 
 /// An anomaly with its transactions labelled T1, T2, … in edge order.
 struct LabelledAnomaly<'h> {
@@ -15,15 +14,11 @@ struct LabelledAnomaly<'h> {
 
 impl<'h> LabelledAnomaly<'h> {
     fn new(anomaly: &'h Anomaly, history: &'h History) -> Self {
-        let mut labelled = Self { anomaly, transactions: Vec::new() };
-        for id in anomaly.transactions() {
-            let operation = match id {
-                TransactionId::Committed(index) => &history.operations()[index],
-                TransactionId::Aborted(index) => &history.aborted()[index],
-            };
-            labelled.transactions.push((id, operation));
-        }
-        labelled
+        let with_operation = |id| match id {
+            TransactionId::Committed(index) => (id, &history.operations()[index]),
+            TransactionId::Aborted(index) => (id, &history.aborted()[index]),
+        };
+        Self { anomaly, transactions: anomaly.transactions().into_iter().map(with_operation).collect() }
     }
 
     fn name_of(&self, id: TransactionId) -> String {
@@ -41,10 +36,6 @@ impl<'h> LabelledAnomaly<'h> {
 /// Returns the name that Jepsen's checker Elle gives the anomaly. It can depend on the model.
 fn elle_name(model: Option<ConsistencyModel>, anomaly: &Anomaly) -> &'static str {
     model.map_or_else(|| anomaly.name(), |model| model.name_of(anomaly))
-}
-
-fn in_english(text: &Text) -> String {
-    sentence(Language::English, text, &|id| id.to_string())
 }
 
 /// Converts the anomalies to JSON, using `operation` for each transaction.
@@ -69,11 +60,7 @@ pub(super) fn to_json(
             json["name"] = json!(labelled.name_of(*id));
             json
         };
-        let edge = |(step, explanation): (&Step, String)| {
-            let from = labelled.name_of(step.from);
-            let to = labelled.name_of(step.to);
-            json!({"from": from, "to": to, "because": explanation})
-        };
+        let edge = |(step, explanation): (&Step, String)| json!({"from": labelled.name_of(step.from), "to": labelled.name_of(step.to), "because": explanation});
         json!({
             "name": elle_name(model, anomaly),
             "operations": labelled.transactions.iter().map(transaction).collect::<Vec<_>>(),
@@ -90,17 +77,14 @@ pub(super) fn format_text(
     history: &History,
     line: &dyn Fn(&Operation) -> String,
 ) -> String {
-    let mut text = String::new();
+    let mut lines = Vec::new();
     for anomaly in anomalies {
         let labelled = LabelledAnomaly::new(anomaly, history);
-        // Writing to a string cannot fail.
-        let _ = writeln!(text, "{}:", in_english(&name_with_id(anomaly, elle_name(model, anomaly))));
-        for (id, operation) in &labelled.transactions {
-            let _ = writeln!(text, "  {} ={}", labelled.name_of(*id), line(operation));
-        }
-        for explanation in labelled.sentences() {
-            let _ = writeln!(text, "  {explanation}.");
-        }
+        lines.push(format!("{}:\n", in_english(&name_with_id(anomaly, elle_name(model, anomaly)))));
+        lines.extend(
+            labelled.transactions.iter().map(|(id, one)| format!("  {} ={}\n", labelled.name_of(*id), line(one))),
+        );
+        lines.extend(labelled.sentences().map(|explanation| format!("  {explanation}.\n")));
     }
-    text
+    lines.concat()
 }

@@ -46,10 +46,8 @@ pub(super) fn run_within<T>(
         let has_conflict_time = || started.elapsed() < *halfway.get_or_init(|| (started.elapsed() + allowed) / 2);
         // The receiver is gone only while the process is ending.
         let update = move |output| drop(sender.send(output));
-        check(
-            &mut Budget::new(u64::MAX).with_time_limit(&has_time).with_conflict_time_limit(&has_conflict_time),
-            &update,
-        )
+        let mut budget = Budget::new(u64::MAX).with_time_limit(&has_time).with_conflict_time_limit(&has_conflict_time);
+        check(&mut budget, &update)
     })
 }
 

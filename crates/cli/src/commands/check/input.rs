@@ -12,7 +12,6 @@ use consistory_histories::{
 };
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
-use std::fmt::Write;
 use std::fs;
 
 /// The contents of a history file.
@@ -23,23 +22,23 @@ pub(super) enum Input {
 
 /// Reads and parses the history file.
 pub(super) fn read_history(arguments: &Check) -> Result<Input, CliError> {
-    let initial = arguments.initial.as_deref().map(initial).transpose()?;
+    let parse = |text| parse_value(text).map_err(|message| CliError::new(format!("--initial {text}: {message}")));
+    let initial = arguments.initial.as_deref().map(parse).transpose()?;
     let (name, bytes) = read_bytes(&arguments.file)?;
     let format = arguments.format.map(|format| match format {
         Format::Jsonl => consistory_histories::Format::Json,
         Format::JepsenEdn => consistory_histories::Format::Edn,
         Format::JepsenTxt => consistory_histories::Format::Table,
     });
-    let subject = arguments.object;
-    let initial = initial.as_ref();
-    let options = ReadOptions { format, subject, initial, ..ReadOptions::new(&name) };
+    let options =
+        ReadOptions { format, subject: arguments.object, initial: initial.as_ref(), ..ReadOptions::new(&name) };
     let invalid = |error: ParseError| match &arguments.initial {
         Some(text) if error.concerns_initial => CliError::new(format!("--initial {text}{error}")),
         Some(_) | None => CliError::new(format!("{name}{error}")),
     };
     let mut reader = Reader::new(bytes.into(), &options).map_err(invalid)?;
     while reader.read_records(usize::MAX).map_err(invalid)? {}
-    if subject.is_none() && reader.has_logs() {
+    if arguments.object.is_none() && reader.has_logs() {
         return reader.finish_logs().map(Input::Logs).map_err(invalid);
     }
     let mut parsed = reader.finish(&options).map_err(invalid)?;
@@ -72,11 +71,6 @@ pub(super) fn fields(operation: &Operation, parsed: &ParsedHistory) -> (&'static
     (function, operation.key.clone(), value)
 }
 
-/// Parses `--initial`.
-fn initial(text: &str) -> Result<Value, CliError> {
-    parse_value(text).map_err(|message| CliError::new(format!("--initial {text}: {message}")))
-}
-
 /// Derives a bank's invariants from its initial balances and the arguments.
 pub(super) fn invariants(arguments: &Check, parsed: &ParsedHistory) -> Result<BankInvariants, CliError> {
     let from_initial =
@@ -93,17 +87,10 @@ pub(super) fn invariants(arguments: &Check, parsed: &ParsedHistory) -> Result<Ba
 
 /// Formats the parser's notes and skipped records, one per line.
 pub(super) fn format_notes(notes: &[Message], passed_over: &[SkippedRecords]) -> String {
-    let mut output = String::new();
-    for note in notes {
-        // Writing to a string cannot fail.
-        let _ = writeln!(output, "note       {note}");
-    }
-    for skipped in passed_over {
-        let records = counted(skipped.count, "record");
-        let SkippedRecords { first, reason, .. } = skipped;
-        let _ = writeln!(output, "skipped    {records} {reason}; the first is at {first}");
-    }
-    output
+    let skipped = |SkippedRecords { count, first, reason, .. }: &SkippedRecords| {
+        format!("skipped    {} {reason}; the first is at {first}\n", counted(*count, "record"))
+    };
+    notes.iter().map(|note| format!("note       {note}\n")).chain(passed_over.iter().map(skipped)).collect()
 }
 
 /// Adds the parser's notes and skipped records to `json`, if there are any.

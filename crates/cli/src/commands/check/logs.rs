@@ -4,7 +4,7 @@ use super::input;
 use super::report::{counted, format_checked, format_value, status};
 use crate::arguments::Check;
 use crate::history::value_json;
-use crate::output::{CliError, Status, escape_line, print};
+use crate::output::{CliError, Status, escaped_lines, print};
 use consistory_checks::Verdict;
 use consistory_histories::{LogHistory, LogOperation, LogVerdict};
 use serde_json::{Value as Json, json};
@@ -45,8 +45,7 @@ fn format_text(history: &LogHistory, result: &LogVerdict, conflict: &[usize]) ->
         };
         format!("  process {process:<4} {function} {}{outcome}", format_value(value))
     }));
-    let lines: Vec<String> = lines.iter().map(|line| escape_line(line).into_owned() + "\n").collect();
-    lines.concat()
+    escaped_lines(&lines)
         + &format_checked(&result.verdict, &LogHistory::ANOMALIES)
         + &input::format_notes(&[], &history.passed_over)
 }
@@ -83,10 +82,7 @@ fn operation_json(index: usize, operation: &LogOperation) -> Json {
         Some(false) => "fail",
         None => "info",
     };
-    let process = match operation.process.parse::<u64>() {
-        Ok(number) => json!(number),
-        Err(_) => json!(operation.process),
-    };
+    let process = operation.process.parse::<u64>().map_or_else(|_| json!(operation.process), Json::from);
     json!({
         "index": index,
         "process": process,

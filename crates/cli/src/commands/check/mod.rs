@@ -7,7 +7,6 @@ mod eventual;
 mod input;
 mod logs;
 mod report;
-mod unique_ids;
 
 use crate::arguments::Check;
 use crate::output::{CliError, Status, print};
@@ -16,7 +15,7 @@ use consistory_histories::{ParsedHistory, Workload};
 use consistory_session::analysis::culprit::{Culprit, with_dequeues};
 use deadline::Output;
 use input::Input;
-use report::{Report, render};
+use report::{Report, print_invariant, render};
 use std::time::Duration;
 
 pub(crate) fn execute(arguments: &Check) -> Result<Status, CliError> {
@@ -28,7 +27,8 @@ pub(crate) fn execute(arguments: &Check) -> Result<Status, CliError> {
         Input::Logs(history) => return logs::report(arguments, &history),
     };
     if let Some(ids) = parsed.check_unique_ids() {
-        return unique_ids::report(arguments, &parsed, &ids);
+        let (why, verdict) = (ids.summary.to_string(), ids.verdict());
+        return print_invariant(arguments, &parsed, &Report { why: Some(&why), ..Report::new("unique-ids", &verdict) });
     }
     // The type of object cannot be detected from an empty history.
     if arguments.object.is_none() && !is_empty(&parsed) {
@@ -111,11 +111,8 @@ fn is_empty(parsed: &ParsedHistory) -> bool {
 
 fn require_applicable_model(subject: Workload, model: Option<ConsistencyModel>) -> Result<(), CliError> {
     let models: Vec<_> = ConsistencyModel::for_object(subject.object()).collect();
-    if model.is_none_or(|model| models.contains(&model)) {
-        return Ok(());
-    }
+    let Some(model) = model.filter(|model| !models.contains(model)) else { return Ok(()) };
     let known = models.iter().copied().map(ConsistencyModel::id).collect::<Vec<_>>().join(", ");
-    let model = model.map_or("", ConsistencyModel::id);
-    let object = subject.id();
+    let (model, object) = (model.id(), subject.id());
     Err(CliError::new(format!("--model {model}: does not apply to --object {object}; choose one of {known}.")))
 }

@@ -1,7 +1,7 @@
 //! The search for a goal, on one cluster or from a moment of a run.
 
 use super::{Counterexample, print_report, search_target, violated_property};
-use crate::output::{CliError, Status, describe_problem, note};
+use crate::output::{CliError, Status, describe_problem, note_problem};
 use crate::source::{self, Loaded};
 use consistory_kernel::Moment;
 use consistory_lab::{Bounds, GoalSearch, Search, share_link};
@@ -80,16 +80,12 @@ fn origin(arguments: &Counterexample) -> Result<LiveRun, CliError> {
     let protocol = arguments.protocol.as_deref();
     let loaded = match &arguments.from {
         Some(scenario) => source::load(scenario)?,
-        None => {
-            Loaded::Text { name: "PROTOCOL".to_owned(), text: format!("protocol {}", protocol.unwrap_or_default()) }
-        }
+        None => Loaded::Text { name: "PROTOCOL".to_owned(), text: format!("protocol {}", protocol.unwrap_or("")) },
     };
     let overrides = Overrides { settings: arguments.settings.clone(), mutants: arguments.mutants.clone(), until: None };
     let Opened { session: mut run, notice, .. } =
         open_run(loaded.source(), &overrides).map_err(|problem| loaded.error_for(&problem, &overrides))?;
-    if let Some(notice) = notice {
-        note(&describe_problem(&notice));
-    }
+    note_problem(notice.as_ref());
     let own = run.setup().spec.id;
     if let Some(other) = protocol.filter(|id| *id != own) {
         return Err(CliError::new(format!("--from: this is a run of {own}, not of {other}; leave out PROTOCOL.")));
@@ -99,11 +95,11 @@ fn origin(arguments: &Counterexample) -> Result<LiveRun, CliError> {
     } else if matches!(loaded, Loaded::Text { .. }) && run.timeline().world().time() == 0 {
         run.seek(run.timeline().tip().moment());
     }
-    match Halt::of(run.timeline()).filter(|halt| halt.time <= run.timeline().world().time()) {
-        Some(halt) => Err(CliError::new(format!(
-            "--from: this run stops at a limit at {}; choose an earlier time with --at.",
-            duration_text(halt.time)
-        ))),
-        None => Ok(run),
+    if let Some(halt) = Halt::of(run.timeline()).filter(|halt| halt.time <= run.timeline().world().time()) {
+        let time = duration_text(halt.time);
+        return Err(CliError::new(format!(
+            "--from: this run stops at a limit at {time}; choose an earlier time with --at."
+        )));
     }
+    Ok(run)
 }

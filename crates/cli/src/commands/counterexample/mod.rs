@@ -1,29 +1,27 @@
 //! `consistory counterexample`: searches for a counterexample to a property and minimises it.
 
-mod budget;
 mod goal;
 mod options;
 
 pub(crate) use options::Counterexample;
 
-use crate::output::{CliError, Status, note, print, print_json};
+use crate::output::{CliError, Status, note, plain, print, print_json};
+use crate::progress::Progress;
 use crate::protocols;
 use crate::tally::Tally;
-use budget::Budget;
 use consistory_lab::{DiskFaults, Search, SearchResult, SearchTarget, share_link};
 use consistory_protocol_api::AnySpec;
 use serde_json::{Value, json};
+use std::time::{Duration, Instant};
+
+/// The default limit on the number of runs.
+const DEFAULT_RUNS_MAX: u64 = 10_000;
 
 pub(crate) fn execute(arguments: &Counterexample) -> Result<Status, CliError> {
-    let find = |id| protocols::find(id).ok_or_else(|| unknown_protocol("PROTOCOL", id));
-    match arguments.protocol.as_deref().map(find).transpose()? {
+    match arguments.protocol.as_deref().map(|id| protocols::require("PROTOCOL", id)).transpose()? {
         Some(spec) if !arguments.has_given_cluster() => search(spec, arguments),
         _ => goal::search(arguments),
     }
-}
-
-pub(crate) fn unknown_protocol(argument: &str, id: &str) -> CliError {
-    CliError::new(format!("{argument} {id}: unknown protocol; available: {}.", protocols::listed()))
 }
 
 fn search(spec: &'static AnySpec, arguments: &Counterexample) -> Result<Status, CliError> {
@@ -35,8 +33,18 @@ fn search(spec: &'static AnySpec, arguments: &Counterexample) -> Result<Status, 
 
 /// Tries seeds until one succeeds or the budget is used up.
 fn run(search: &Search, arguments: &Counterexample) -> SearchResult {
-    let budget = Budget::start(arguments);
-    search.run((arguments.seed..=u32::MAX).take_while(move |seed| budget.allows((seed - arguments.seed).into())))
+    let time = arguments.budget.map(Duration::from_micros);
+    let runs_max = arguments.runs.unwrap_or(if time.is_some() { u64::MAX } else { DEFAULT_RUNS_MAX });
+    let progress = if time.is_some() { Progress::spinner("searching") } else { Progress::runs("searching", runs_max) };
+    let started = Instant::now();
+    search.run((arguments.seed..=u32::MAX).take_while(move |seed| {
+        let runs = u64::from(seed - arguments.seed);
+        if runs > 0 {
+            progress.advance();
+            progress.describe(format!("{runs} runs"));
+        }
+        runs < runs_max && time.is_none_or(|time| started.elapsed() < time)
+    }))
 }
 
 /// Prints the result in the requested form, and returns the exit status for it.
@@ -68,22 +76,14 @@ fn search_target(
     arguments: &Counterexample,
 ) -> Result<SearchTarget, CliError> {
     for id in &arguments.mutants {
-        let index = spec.mutants.iter().position(|mutant| mutant.id == id).ok_or_else(|| {
-            let known: Vec<&str> = spec.mutants.iter().map(|mutant| mutant.id).collect();
-            CliError::new(format!("--mutant {id}: unknown mutant for {}; available: {}.", spec.id, known.join(", ")))
-        })?;
-        mutants |= 1 << index;
+        let known = || spec.mutants.iter().map(|mutant| mutant.id);
+        let unknown = || CliError::unknown(&format!("--mutant {id}"), &format!("mutant for {}", spec.id), known());
+        mutants |= 1 << known().position(|known| known == id).ok_or_else(unknown)?;
     }
     let property = arguments.property.as_deref().map(|id| {
-        let found = (0_u8..).zip(spec.properties).find(|(_, property)| property.id == id);
-        found.map(|(number, _)| number).ok_or_else(|| {
-            let known: Vec<&str> = spec.properties.iter().map(|property| property.id).collect();
-            CliError::new(format!(
-                "--property {id}: unknown property for {}; available: {}.",
-                spec.id,
-                known.join(", ")
-            ))
-        })
+        let known = || spec.properties.iter().map(|property| property.id);
+        let unknown = || CliError::unknown(&format!("--property {id}"), &format!("property for {}", spec.id), known());
+        (0_u8..).zip(known()).find(|(_, known)| *known == id).map(|(number, _)| number).ok_or_else(unknown)
     });
     let disks = if arguments.lose_disk { DiskFaults::SometimesLost } else { DiskFaults::Kept };
     let target = SearchTarget::for_mutants(spec, mutants, disks);
@@ -121,7 +121,6 @@ fn violated_property(expectations: &[String]) -> Option<&str> {
 }
 
 fn format_text(report: &Value) -> String {
-    let plain = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     if report["found"] == json!(false) {
         return format!("No counterexample found in {} runs.\n", report["runs"]);
     }

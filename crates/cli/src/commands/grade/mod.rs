@@ -6,10 +6,8 @@ mod programs;
 mod report;
 mod submissions;
 
-use crate::arguments::{Grade, Grading};
-
 use super::lesson;
-use crate::arguments::Run;
+use crate::arguments::{Grade, Grading, Run};
 use crate::output::{CliError, Status, note};
 use crate::parallel::for_each_in_order;
 use crate::progress::Progress;
@@ -90,16 +88,14 @@ fn grade_in_parallel<T: Send>(
     grade: impl Fn(&Submission) -> T + Sync,
 ) -> Result<Vec<T>, CliError> {
     let mut rows = Vec::with_capacity(submissions.all.len());
-    let indices = 0..submissions.all.len() as u64;
-    let submission = |index: u64| usize::try_from(index).ok().and_then(|index| submissions.all.get(index));
-    let progress = Progress::runs("grading", indices.end);
-    let grade_at = |index| {
-        let row = grade(submission(index)?);
+    let progress = Progress::runs("grading", submissions.all.len() as u64);
+    let work = |submission| {
+        let row = grade(submission);
         progress.advance();
-        Some(row)
+        row
     };
-    for_each_in_order(indices, grade_at, |row| {
-        rows.extend(row);
+    for_each_in_order(submissions.all.iter(), work, |row| {
+        rows.push(row);
         Ok::<(), CliError>(())
     })?;
     Ok(rows)
@@ -166,10 +162,14 @@ fn reject_overrides(arguments: &Run) -> Result<(), CliError> {
         ("--trace", arguments.trace.is_some()),
         ("--history", arguments.history.is_some()),
     ];
-    match changes.iter().find(|(_, is_set)| *is_set) {
-        None => Ok(()),
-        Some((name, _)) => Err(CliError::new(format!(
-            "{name}: not allowed when grading; omit it, or run a single scenario without --expect, --from and --csv."
-        ))),
-    }
+    reject_given(
+        &changes,
+        "not allowed when grading; omit it, or run a single scenario without --expect, --from and --csv.",
+    )
+}
+
+/// Fails with `reason` for the first of the options that is given.
+fn reject_given(options: &[(&str, bool)], reason: &str) -> Result<(), CliError> {
+    let given = options.iter().find(|(_, is_given)| *is_given);
+    given.map_or(Ok(()), |(name, _)| Err(CliError::new(format!("{name}: {reason}"))))
 }

@@ -1,6 +1,6 @@
 //! Grades programs, if `--from` is a programming challenge or an assignment that contains programming challenges.
 
-use super::Grade;
+use super::{Grade, reject_given};
 use crate::engine;
 use crate::output::CliError;
 use consistory_course::Address;
@@ -45,8 +45,5 @@ pub(super) fn reject_run_only_options(arguments: &Grade, reason: &str) -> Result
         ("--allow", !limits.allow.is_empty()),
         ("--max-actions", limits.max_actions.is_some()),
     ];
-    match options.iter().find(|(_, is_set)| *is_set) {
-        None => Ok(()),
-        Some((name, _)) => Err(CliError::new(format!("{name}: {reason}; omit this option."))),
-    }
+    reject_given(&options, &format!("{reason}; omit this option."))
 }

@@ -3,8 +3,7 @@
 use super::Grade;
 use super::submissions::Submissions;
 use crate::arguments::with_option;
-use crate::output::english;
-use crate::output::{CliError, note, print, print_data, print_json};
+use crate::output::{CliError, english, note, print, print_data, print_json};
 use crate::table::{Line, aligned};
 use consistory_course::hand_in::WrongAnswer;
 use consistory_grading::report::{Row, csv, csv_with_credit, input_titles, table};
@@ -103,11 +102,8 @@ fn to_json(row: &Row, keeps_columns: bool) -> Value {
         value["items"] = row.items.iter().map(item_json).collect();
     }
     if !row.programs.is_empty() {
-        value["programs"] = row
-            .programs
-            .iter()
-            .map(|program| json!({ "challenge": program.challenge.id, "link": program.link }))
-            .collect();
+        let programs = row.programs.iter().map(|one| json!({ "challenge": one.challenge.id, "link": one.link }));
+        value["programs"] = programs.collect();
     }
     if !row.flags().is_empty() {
         value["flags"] = row.flags().iter().map(english).collect();

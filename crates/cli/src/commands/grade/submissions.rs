@@ -8,7 +8,7 @@ use consistory_grading::upload::{self, BYTES_MAX, FILES_MAX, File, Upload};
 use consistory_grading::{Submission, english, unwrapped};
 use consistory_scene::Text;
 use std::collections::BTreeMap;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// The submissions of all arguments.
 #[derive(Default)]
@@ -56,11 +56,8 @@ pub(crate) fn submissions<'a>(
                 )));
             }
             let source = load(&unwrapped(argument)).map_err(|error| Text::plain(error.message()));
-            collected.all.push(Submission::new(
-                format!("{number}"),
-                argument,
-                source.map(|loaded| loaded.to_run_source()),
-            ));
+            let source = source.map(|loaded| loaded.to_run_source());
+            collected.all.push(Submission::new(format!("{number}"), argument, source));
             continue;
         }
         // Read one byte past the limit, to detect a file that is too large.
@@ -96,14 +93,9 @@ fn folder(root: &Path) -> Result<Vec<File>, CliError> {
     }
     let selected =
         upload::select(&listed).map_err(|error| CliError::new(format!("{}: {}", root.display(), describe(&error))))?;
-    let mut files = Vec::with_capacity(listed.len());
-    for (index, (name, _)) in listed.into_iter().enumerate() {
-        let path = &paths[index];
-        let content =
-            if selected[index] { Some(std::fs::read(path).map_err(|error| CliError::io(path, &error))?) } else { None };
-        files.push((name, content));
-    }
-    Ok(files)
+    let read = |path: &PathBuf| std::fs::read(path).map_err(|error| CliError::io(path, &error));
+    let file = |(index, (name, _)): (usize, _)| Ok((name, selected[index].then(|| read(&paths[index])).transpose()?));
+    listed.into_iter().enumerate().map(file).collect()
 }
 
 /// Describes why a file cannot be read, with the option that helps if there is one.

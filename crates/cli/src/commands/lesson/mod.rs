@@ -6,11 +6,10 @@
 mod fences;
 mod notes;
 
-use crate::output::message;
-use crate::output::{CliError, Status, escape_line, note, print};
+use crate::output::{CliError, Status, escaped_lines, located, message, note, print};
 use crate::source::{is_file, read_at_most};
 use clap::Subcommand;
-use consistory_course::{Address, Challenge, Document, Origin};
+use consistory_course::{Address, Document, Origin};
 use consistory_grading::{Criteria, spreadsheet, unwrapped};
 use consistory_session::SessionError;
 use consistory_session::words::Language;
@@ -117,8 +116,7 @@ impl Input {
         } else {
             (Status::Success, Some(format!("{name}: ok ({summary})")))
         };
-        let mut lines = problems.iter().chain(&unchecked).chain(&conclusion);
-        lines.try_for_each(|line| print(&format!("{}\n", escape_line(line))))?;
+        print(&escaped_lines(&[problems, unchecked, Vec::from_iter(conclusion)].concat()))?;
         Ok(status)
     }
 }
@@ -129,7 +127,8 @@ fn check_document(name: &str, text: &str) -> Report {
         Ok(document) => (document.check(), summary(document)),
         Err(problems) => (problems.clone(), String::new()),
     };
-    let lacks_solution = matches!(&document, Ok(Document::Challenge(challenge)) if solution_count(challenge) == 0);
+    let lacks_solution =
+        matches!(&document, Ok(Document::Challenge(challenge)) if challenge.examples(true).count() == 0);
     let unchecked = lacks_solution.then(|| format!("{name}: not checked: whether it can be solved; add a solution."));
     Report {
         problems: problems.iter().map(|problem| describe(name, problem)).collect(),
@@ -143,22 +142,11 @@ fn summary(document: &Document) -> String {
     match document {
         Document::Lesson(lesson) => format!("steps: {}, questions: {}", lesson.steps.len(), lesson.questions()),
         Document::Challenge(challenge) => {
-            let solutions = solution_count(challenge);
-            let misses = near_miss_count(challenge);
+            // A near miss is an example attempt that must not pass.
+            let [solutions, misses] = [true, false].map(|is_solution| challenge.examples(is_solution).count());
             format!("solutions: {solutions}, near misses: {misses}")
         }
     }
-}
-
-fn solution_count(challenge: &Challenge) -> usize {
-    let is_solution = true;
-    challenge.examples(is_solution).count()
-}
-
-/// Counts a challenge's near misses: example attempts that must not pass.
-fn near_miss_count(challenge: &Challenge) -> usize {
-    let is_solution = false;
-    challenge.examples(is_solution).count()
 }
 
 /// Returns the grading criteria of the challenge that `--from` names. `argument` is that option's value. Returns `None`
@@ -213,9 +201,5 @@ fn parse(name: &str, text: &str) -> Result<Document, CliError> {
 }
 
 fn describe(name: &str, problem: &SessionError) -> String {
-    let message = message(problem);
-    match problem.line.zip(problem.column) {
-        Some((line, column)) => format!("{name}:{line}:{column}: {message}"),
-        None => format!("{name}: {message}"),
-    }
+    located(name, problem, &message(problem))
 }

@@ -152,10 +152,7 @@ fn check_link(fragment: &str) -> Vec<String> {
 /// Checks a page of the course. A document on another site is not downloaded.
 fn check_page(address: &Address) -> Vec<String> {
     match address {
-        Address::Quiz(quiz) => match quiz.plan() {
-            Ok(_) => Vec::new(),
-            Err(error) => vec![message(&error)],
-        },
+        Address::Quiz(quiz) => quiz.plan().err().iter().map(message).collect(),
         Address::Assignment(assignment) => assignment.items.iter().flat_map(check_page).collect(),
         Address::Document(origin, step) | Address::Essay(origin, step) => match origin.text(Language::English) {
             Some(Ok(text)) => check_document(&text, step.as_deref()),

@@ -5,7 +5,8 @@ mod text;
 use super::{grade, orders, sql};
 use crate::arguments::{Run, Scenario};
 use crate::output::{
-    CliError, Status, describe_problem, escape_json, note, number, print, print_json, setting_warnings,
+    CliError, Status, describe_problem, escape_json, in_english, note_problem, number, print, print_json,
+    setting_warnings,
 };
 use crate::progress::Progress;
 use crate::{halt, history, script, source};
@@ -13,12 +14,11 @@ use consistory_kernel::ProcessId;
 use consistory_protocol_api::notation::duration_text;
 use consistory_scene::{Arg, CheckState, Field};
 use consistory_session::export::Format;
-use consistory_session::scenario::is_undecided;
-use consistory_session::scenario::{self, CustomText, Expectations};
+use consistory_session::scenario::{self, CustomText, Expectations, is_undecided};
 use consistory_session::views::halt::Halt;
 use consistory_session::views::metrics::{Measurement, measure};
 use consistory_session::words::{Language, sentence};
-use consistory_session::{LiveRun, Opened, Session, ViewState, codec, open_run, open_with};
+use consistory_session::{LiveRun, Opened, Session, SessionError, ViewState, codec, open_run, open_with};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 use std::io::IsTerminal;
@@ -36,37 +36,39 @@ pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
     }
     let loaded = source::locate(&arguments.options.scenario.name)?;
     let overrides = source::run_overrides(&arguments.options);
-    let options = ReportOptions {
-        trace: arguments.trace.is_some(),
-        history: arguments.history.is_some(),
-        enforce_expectations: arguments.enforce_expectations,
-    };
     let progress = Progress::spinner("running");
     let opened = match script::text_of(&loaded) {
         Some(script) => sql::run(script, &overrides).map(|(opened, results)| (opened, Some(results))),
         None => open_run(loaded.source(), &overrides).map(|opened| (opened, None)),
     };
-    let report = opened.and_then(|(opened, results)| {
-        if options.trace {
-            Format::Trace.check(&opened.session)?;
-        }
-        let mut report = options.build(opened);
-        if let Some(results) = results {
-            report.text = results.text + &text::ending(&report.value);
-            report.value["sql"] = results.value;
-        }
-        Ok(report)
-    });
-    drop(progress);
-    let report = report.map_err(|problem| loaded.error_for(&problem, &overrides))?;
-    write(arguments.trace.as_deref(), &report.trace)?;
-    write(arguments.history.as_deref(), &report.history)?;
-    if arguments.json {
-        print_json(&report.value)?;
-    } else {
-        print(&report.text)?;
+    let located = |problem| loaded.error_for(&problem, &overrides);
+    let (Opened { session: mut run, notice, .. }, results) = opened.map_err(located)?;
+    if arguments.trace.is_some() {
+        Format::Trace.check(&run).map_err(located)?;
     }
-    Ok(report.status)
+    let halt = halt::seek_end(&mut run);
+    if let Some(path) = &arguments.trace {
+        write(path, &(&run as &dyn Session).trace())?;
+    }
+    if let Some(path) = &arguments.history {
+        write(path, &history::lines(run.timeline()))?;
+    }
+    let (mut value, status) = report(arguments, &run, halt, notice.as_ref());
+    let text = match results {
+        Some(results) => {
+            value["sql"] = results.value;
+            results.text + &text::ending(&value)
+        }
+        None if std::io::stdout().is_terminal() => text::for_terminal(&value, &run),
+        None => text::for_pipe(&value, &run),
+    };
+    drop(progress);
+    if arguments.json {
+        print_json(&value)?;
+    } else {
+        print(&text)?;
+    }
+    Ok(status)
 }
 
 pub(crate) fn transcript(arguments: &Scenario) -> Result<Status, CliError> {
@@ -79,70 +81,41 @@ pub(crate) fn transcript(arguments: &Scenario) -> Result<Status, CliError> {
     let text = session.transcript();
     drop(progress);
     print(&text)?;
-    if let Some(notice) = notice {
-        note(&describe_problem(&notice));
-    }
+    note_problem(notice.as_ref());
     source::warn_about_run(session);
     Ok(halt::report(halt))
 }
 
-fn write(path: Option<&Path>, text: &str) -> Result<(), CliError> {
-    let Some(path) = path else { return Ok(()) };
+fn write(path: &Path, text: &str) -> Result<(), CliError> {
     std::fs::write(path, &*escape_json(text)).map_err(|error| CliError::io(path, &error))
 }
 
-/// The outputs and checks requested in addition to the summary.
-struct ReportOptions {
-    trace: bool,
-    history: bool,
-    enforce_expectations: bool,
-}
-
-struct Report {
-    value: Value,
-    text: String,
-    trace: String,
-    history: String,
-    status: Status,
-}
-
-impl ReportOptions {
-    fn build(&self, opened: Opened<LiveRun>) -> Report {
-        let Opened { session: mut run, notice, .. } = opened;
-        let halt = halt::seek_end(&mut run);
-        let trace = if self.trace { (&run as &dyn Session).trace() } else { String::new() };
-        let history = if self.history { history::lines(run.timeline()) } else { String::new() };
-        let expectations = run.expectations();
-        let is_enforced = self.enforce_expectations || !expectations.is_overridden;
-        let mut notes: Vec<String> = halt.map(halt::describe).into_iter().collect();
-        notes.extend(notice.as_ref().map(describe_problem).or_else(|| skipped_note(&run)));
-        notes.extend(expectation_notes(expectations, is_enforced));
-        let has_nothing_to_enforce = self.enforce_expectations && expectations.count == 0;
-        if has_nothing_to_enforce {
-            notes.push(NO_EXPECTATIONS.to_owned());
-        }
-        notes.extend(assumption_notes(&run));
-        notes.extend(setting_warnings(&(&run as &dyn Session).setting_notices()));
-        let link = (&run as &dyn Session).checked_link(ViewState::default(), codec());
-        let link = link.inspect_err(|problem| notes.push(describe_problem(problem))).ok();
-        let is_met = !is_enforced || (expectations.unmet.is_empty() && expectations.unreached.is_empty());
-        let is_only_undecided =
-            expectations.unreached.is_empty() && expectations.unmet.iter().all(|unmet| is_undecided(&unmet.text));
-        let status = if !run.findings().is_empty() || halt.is_some() || !(is_met || is_only_undecided) {
-            Status::Violated
-        } else if !is_met || has_nothing_to_enforce {
-            Status::Undecided
-        } else {
-            Status::Success
-        };
-        let value = summary(&run, halt, link.as_deref(), &notes);
-        let text = if std::io::stdout().is_terminal() {
-            text::for_terminal(&value, &run)
-        } else {
-            text::for_pipe(&value, &run)
-        };
-        Report { value, text, trace, history, status }
+/// Returns the summary of a run with its notes, and the exit status.
+fn report(arguments: &Run, run: &LiveRun, halt: Option<Halt>, notice: Option<&SessionError>) -> (Value, Status) {
+    let expectations = run.expectations();
+    let is_enforced = arguments.enforce_expectations || !expectations.is_overridden;
+    let mut notes: Vec<String> = halt.map(halt::describe).into_iter().collect();
+    notes.extend(notice.map(describe_problem).or_else(|| skipped_note(run)));
+    notes.extend(expectation_notes(expectations, is_enforced));
+    let has_nothing_to_enforce = arguments.enforce_expectations && expectations.count == 0;
+    if has_nothing_to_enforce {
+        notes.push(NO_EXPECTATIONS.to_owned());
     }
+    notes.extend(assumption_notes(run));
+    notes.extend(setting_warnings(&(run as &dyn Session).setting_notices()));
+    let link = (run as &dyn Session).checked_link(ViewState::default(), codec());
+    let link = link.inspect_err(|problem| notes.push(describe_problem(problem))).ok();
+    let is_met = !is_enforced || (expectations.unmet.is_empty() && expectations.unreached.is_empty());
+    let is_only_undecided =
+        expectations.unreached.is_empty() && expectations.unmet.iter().all(|unmet| is_undecided(&unmet.text));
+    let status = if !run.findings().is_empty() || halt.is_some() || !(is_met || is_only_undecided) {
+        Status::Violated
+    } else if !is_met || has_nothing_to_enforce {
+        Status::Undecided
+    } else {
+        Status::Success
+    };
+    (summary(run, halt, link.as_deref(), &notes), status)
 }
 
 /// Names the first action that did not apply, as happens when a link is replayed with another seed.
@@ -166,8 +139,7 @@ fn assumption_notes(run: &LiveRun) -> Vec<String> {
         } else if let CheckState::Violated { .. } = check.state
             && let Some(assumption) = check.beyond
         {
-            let assumption = sentence(Language::English, &assumption, &|id| id.to_string());
-            properties.entry(assumption).or_default().push(check.id);
+            properties.entry(in_english(&assumption)).or_default().push(check.id);
         }
     }
     let describe = |(assumption, ids): (String, Vec<&str>)| {
@@ -245,11 +217,8 @@ fn node(run: &LiveRun, id: ProcessId) -> Value {
     let world = run.timeline().world();
     let node = run.setup().spec.inspector().node_fields(world, id);
     let named = |id: ProcessId| run.setup().spec.names_of(world).name(id);
-    let fields: Map<String, Value> = node
-        .iter()
-        .flatten()
-        .map(|field| (field_name(run.setup().spec.id, field), field_value(field, &named)))
-        .collect();
+    let entry = |field| (field_name(run.setup().spec.id, field), field_value(field, &named));
+    let fields: Map<String, Value> = node.iter().flatten().map(entry).collect();
     json!({"id": named(id), "up": node.is_some(), "fields": fields})
 }
 

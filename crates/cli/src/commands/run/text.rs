@@ -2,6 +2,7 @@
 //! aligned tables and rounded values.
 
 use super::field_value;
+use crate::output::plain;
 use crate::table::{self, Line};
 use consistory_kernel::ProcessId;
 use consistory_protocol_api::notation::duration_text;
@@ -26,20 +27,12 @@ struct Node {
 
 /// Formats a summary with exact values, and one line for each node.
 pub(super) fn for_pipe(summary: &Value, run: &LiveRun) -> String {
-    let mut lines = Vec::new();
-    for name in HEADER {
-        if let Some(value) = summary.get(name) {
-            lines.push(format!("{name:<10} {}\n", plain(value)));
-        }
-    }
+    let header = HEADER.into_iter().filter_map(|name| Some(format!("{name:<10} {}\n", plain(summary.get(name)?))));
+    let mut lines: Vec<String> = header.collect();
     for Node { name, fields } in nodes(run) {
-        let Some(fields) = fields else {
-            lines.push(format!("{name:<10} down\n"));
-            continue;
-        };
-        let assignments: Vec<String> =
-            fields.iter().map(|(field, value)| format!("{field}={}", plain(value))).collect();
-        lines.push(format!("{name:<10} {}\n", assignments.join("  ")));
+        let assignments = fields.iter().flatten().map(|(field, value)| format!("{field}={}", plain(value)));
+        let state = if fields.is_some() { assignments.collect::<Vec<_>>().join("  ") } else { "down".to_owned() };
+        lines.push(format!("{name:<10} {state}\n"));
     }
     for (name, metric) in metrics(summary) {
         let value = if metric.is_null() { "undefined".to_owned() } else { plain(metric) };
@@ -86,12 +79,8 @@ fn nodes(run: &LiveRun) -> Vec<Node> {
     let world = run.timeline().world();
     let name_of = |id: ProcessId| spec.names_of(world).name(id);
     let describe = |field: &Field| (sentence(Language::English, &field.name, &name_of), field_value(field, &name_of));
-    let mut nodes = Vec::new();
-    for id in (0..world.node_count()).map(ProcessId) {
-        let fields = spec.inspector().node_fields(world, id).map(|fields| fields.iter().map(describe).collect());
-        nodes.push(Node { name: name_of(id), fields });
-    }
-    nodes
+    let fields = |id| spec.inspector().node_fields(world, id).map(|fields| fields.iter().map(describe).collect());
+    (0..world.node_count()).map(ProcessId).map(|id| Node { name: name_of(id), fields: fields(id) }).collect()
 }
 
 /// Formats a table with a row for each field and a column for each node. Nodes that would make it too wide continue in
@@ -152,11 +141,6 @@ fn rounded(value: f64) -> String {
     let precision = usize::from(decimals);
     let text = format!("{value:.precision$}");
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
-}
-
-/// Formats a JSON value. A string loses its quotation marks.
-fn plain(value: &Value) -> String {
-    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
 
 #[cfg(test)]

@@ -30,12 +30,10 @@ impl Digests {
             let digest = |point: usize| self.0[point][index].as_ref().map(Hasher::finish);
             for (axis, reason) in swept.equal_rows(|one, other| digest(one).is_some() && digest(one) == digest(other)) {
                 let reason = match reason {
-                    EqualRows::ForcedTimeout(time) => {
-                        format!(
-                            " only because the scenario forces a timeout at {}. Use one that does not",
-                            duration_text(time)
-                        )
-                    }
+                    EqualRows::ForcedTimeout(time) => format!(
+                        " only because the scenario forces a timeout at {}. Use one that does not",
+                        duration_text(time)
+                    ),
                     EqualRows::ChangedSetting(time) => format!(
                         " only because the scenario changes settings itself, from {} on. Use one that does not",
                         duration_text(time)

@@ -4,8 +4,8 @@
 
 use super::label::Label;
 use super::points::Points;
-use super::totals::Totals;
-use crate::output::{self, CliError, number};
+use super::totals::{Totals, statistics};
+use crate::output::{CliError, number};
 use crate::seeds::Shard;
 use crate::tally::Tally;
 use consistory_lab::{Pool, Sweep};
@@ -22,12 +22,8 @@ pub(super) fn write(totals: &Totals, label: &Label) -> Value {
     let pools = totals.sweep.pools.iter();
     let values = pools.map(|(name, pool)| (name.clone(), pool.values.iter().copied().map(number).collect::<Value>()));
     let mut value = totals.to_json();
-    value["shard"] = json!({
-        "number": label.shard.number,
-        "of": label.shard.of,
-        "seeds": label.seeds.to_string(),
-        "sweep": label.sweep,
-    });
+    let Label { shard, seeds, sweep } = label;
+    value["shard"] = json!({"number": shard.number, "of": shard.of, "seeds": seeds.to_string(), "sweep": sweep});
     value["shard"]["values"] = Value::Object(values.collect());
     if let Some((name, bound)) = &totals.at_most {
         value["shard"]["at_most"] = json!({"metric": name, "value": bound, "runs": totals.at_or_below});
@@ -143,7 +139,7 @@ impl ShardFile {
 }
 
 fn has_statistics(pool: &Pool, written: &Value) -> bool {
-    let computed = output::summary(pool.values.len(), pool.summary());
+    let computed = statistics(pool);
     computed.as_object().into_iter().flatten().all(|(name, value)| match (value.as_f64(), written[name].as_f64()) {
         (Some(one), Some(other)) => (one - other).abs() <= one.abs() * ROUNDING,
         (one, other) => one.is_none() && other.is_none(),

@@ -13,7 +13,7 @@ pub(crate) use merge::merge;
 
 use super::run::NO_EXPECTATIONS;
 use crate::arguments::Sweep as Arguments;
-use crate::output::{CliError, Status, describe_problem, note, print, print_json};
+use crate::output::{CliError, Status, describe_problem, note, note_problem, print, print_json};
 use crate::parallel::for_each_in_order;
 use crate::progress::Progress;
 use crate::seeds::Shard;
@@ -118,9 +118,7 @@ impl<'a> Plan<'a> {
             seeds: arguments.seeds,
             sweep: Some(label::sweep_name(arguments, loaded.source(), &trial)),
         });
-        if let Some(notice) = notice {
-            note(&describe_problem(&notice));
-        }
+        note_problem(notice.as_ref());
         match (arguments.enforce_expectations, trial.expectations().count, &loaded) {
             (true, 0, _) => note(NO_EXPECTATIONS),
             (false, 1.., Loaded::Text { .. }) => note(SKIPPED_EXPECTATIONS),
@@ -163,18 +161,14 @@ impl<'a> Plan<'a> {
         for_each_in_order(all, work, |(point, seed, result)| {
             let mut outcome = result.map_err(|problem| {
                 let run = format!("{} seed {seed}", points::describe(&points[point]));
-                CliError::new(format!(
-                    "{} (with {})",
-                    loaded.error_for(&problem, &overrides[point]).message(),
-                    run.trim_start()
-                ))
+                let error = loaded.error_for(&problem, &overrides[point]);
+                CliError::new(format!("{} (with {})", error.message(), run.trim_start()))
             })?;
             let actions = outcome.skipped_actions;
             let unenforced = outcome.unmet_line.take_if(|_| !arguments.enforce_expectations);
             let awaited = unenforced.filter(|_| self.has_only_awaits).map(|line| Tally::unmet(seed, line));
-            timed_out = Tally::sum(timed_out.take().into_iter().chain(awaited));
-            skipped =
-                Tally::sum(skipped.take().into_iter().chain((actions > 0).then(|| Tally::skipped(seed, actions))));
+            Tally::add(&mut timed_out, awaited);
+            Tally::add(&mut skipped, (actions > 0).then(|| Tally::skipped(seed, actions)));
             values += outcome.sample.values.iter().map(|values| values.len().max(1) as u64).sum::<u64>();
             limit.check(values)?;
             digests.add(point, &outcome.sample);
@@ -197,14 +191,10 @@ impl<'a> Plan<'a> {
     /// Returns the exit status. A shard that was written succeeds, because a batch system would otherwise repeat it;
     /// `sweep-merge` then fails in its place.
     fn status(&self, has_failed_runs: bool) -> Status {
-        if self.label.is_some() {
-            Status::Success
-        } else if has_failed_runs {
-            Status::Violated
-        } else if self.has_nothing_to_enforce {
-            Status::Undecided
-        } else {
-            Status::Success
+        match self.label {
+            None if has_failed_runs => Status::Violated,
+            None if self.has_nothing_to_enforce => Status::Undecided,
+            Some(_) | None => Status::Success,
         }
     }
 }
@@ -227,10 +217,6 @@ fn requested(arguments: &Arguments) -> impl Iterator<Item = (&'static str, &Stri
 fn require_known_metrics(arguments: &Arguments, trial: &LiveRun) -> Result<(), CliError> {
     let measured = measure(trial.timeline()).into_iter().map(|measured| measured.name.to_owned());
     let known: Vec<String> = measured.chain(property_metrics(trial.setup().spec)).collect();
-    match requested(arguments).find(|(_, name)| !known.contains(name)) {
-        None => Ok(()),
-        Some((argument, name)) => {
-            Err(CliError::new(format!("{argument} {name}: unknown metric; available: {}.", known.join(", "))))
-        }
-    }
+    let Some((argument, name)) = requested(arguments).find(|(_, name)| !known.contains(name)) else { return Ok(()) };
+    Err(CliError::unknown(&format!("{argument} {name}"), "metric", known.iter().map(String::as_str)))
 }

@@ -48,15 +48,12 @@ impl Points {
 
     /// Describes the runs that failed, if there are any.
     pub(super) fn notes(&self) -> Vec<String> {
-        let notes =
-            self.0.iter().flat_map(|(settings, totals)| totals.notes().into_iter().map(move |note| (settings, note)));
+        let mut notes = Vec::new();
+        for (settings, totals) in &self.0 {
+            let prefix = if settings.is_empty() { String::new() } else { format!("With {}, ", describe(settings)) };
+            notes.extend(totals.notes().iter().map(|note| format!("{prefix}{note}")));
+        }
         notes
-            .map(
-                |(settings, note)| {
-                    if settings.is_empty() { note } else { format!("With {}, {note}", describe(settings)) }
-                },
-            )
-            .collect()
     }
 
     /// Returns the result as JSON, in which `write` gives the object of each point.
@@ -88,15 +85,11 @@ impl Points {
         let results: Vec<Value> = self.0.iter().map(|(_, totals)| totals.to_json()).collect();
         for (metric, _) in &first.sweep.pools {
             for ((settings, _), result) in self.0.iter().zip(&results) {
-                let numbers = COLUMNS
-                    .iter()
-                    .map(|column| &result["metrics"][metric][column])
-                    .chain([&result["undefined"][metric]])
-                    .chain((bounded == Some(metric)).then(|| &result["at_most"]));
-                lines.push((
-                    metric.clone(),
-                    settings.iter().map(|(_, value)| value.clone()).chain(numbers.map(cell)).collect(),
-                ));
+                let mut cells: Vec<String> = settings.iter().map(|(_, value)| value.clone()).collect();
+                cells.extend(COLUMNS.map(|column| cell(&result["metrics"][metric][column])));
+                cells.push(cell(&result["undefined"][metric]));
+                cells.extend((bounded == Some(metric)).then(|| cell(&result["at_most"])));
+                lines.push((metric.clone(), cells));
             }
         }
         let mut text = format!("{} runs, {} for each row\n{}", self.runs(), first.sweep.runs, aligned(&lines));

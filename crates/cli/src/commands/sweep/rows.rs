@@ -38,11 +38,8 @@ impl Point {
     fn read(record: &StringRecord, varied: usize) -> Option<Self> {
         let position = if varied == 0 { "1/1" } else { record.iter().next_back()?.split(' ').nth(3)? };
         let (number, of) = position.split_once('/')?;
-        Some(Self {
-            number: number.parse().ok()?,
-            of: of.parse().ok()?,
-            values: record.iter().take(varied).map(str::to_owned).collect(),
-        })
+        let values = record.iter().take(varied).map(str::to_owned).collect();
+        Some(Self { number: number.parse().ok()?, of: of.parse().ok()?, values })
     }
 }
 
@@ -100,12 +97,8 @@ impl Rows {
         let seed = outcome.sample.seed;
         let halted = outcome.halt.map(|halt| Tally::halted(seed, halt));
         let failed = halted.or(outcome.unmet_line.map(|line| Tally::unmet(seed, line)));
-        self.runs.push(Row::new(
-            Rc::clone(point),
-            seed,
-            &outcome.sample.values,
-            failed.as_ref().map_or("", |tally| &tally.note),
-        ));
+        let note = failed.as_ref().map_or("", |tally| &tally.note);
+        self.runs.push(Row::new(Rc::clone(point), seed, &outcome.sample.values, note));
     }
 
     fn failed_runs(&self) -> impl Iterator<Item = &Row> {
@@ -190,15 +183,9 @@ impl CsvFile {
         }
         file.rows.runs.sort_unstable_by_key(Row::position);
         let points = file.rows.runs.first().map_or(1, |row| row.point.of);
-        if let Some(label) = &file.label
-            && (label.runs() == 0
-                || !file
-                    .rows
-                    .runs
-                    .iter()
-                    .map(Row::position)
-                    .eq((1..=points).flat_map(|point| label.shard.select(label.seeds).map(move |seed| (point, seed)))))
-        {
+        let Some(label) = &file.label else { return Ok(file) };
+        let expected = (1..=points).flat_map(|point| label.shard.select(label.seeds).map(move |seed| (point, seed)));
+        if label.runs() == 0 || !file.rows.runs.iter().map(Row::position).eq(expected) {
             return Err(invalid(&format!(
                 "shard {} is truncated or repeats a seed: it has {} rows for its {} seeds; rerun it.",
                 label.shard,
@@ -217,12 +204,8 @@ impl CsvFile {
         let seed = cells.next()?.parse().ok()?;
         let values: Vec<Vec<f64>> =
             cells.by_ref().take(self.rows.metrics.len()).map(parse_values).collect::<Option<_>>()?;
-        let row = Row::new(
-            shared.unwrap_or_else(|| Rc::new(point)),
-            seed,
-            &values,
-            if has_notes { cells.next()? } else { "" },
-        );
+        let note = if has_notes { cells.next()? } else { "" };
+        let row = Row::new(shared.unwrap_or_else(|| Rc::new(point)), seed, &values, note);
         let Some(shard_cell) = cells.next() else { return Some(row) };
         if self.label.is_none() {
             self.label = parse_label(shard_cell);

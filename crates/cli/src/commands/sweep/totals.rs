@@ -1,13 +1,19 @@
 //! The pooled result of a sweep, as text and as JSON.
 
-use crate::output::{self, number};
+use crate::output::number;
 use crate::tally::Tally;
-use consistory_lab::{SeedOutcome, Sweep};
+use consistory_lab::{Pool, SeedOutcome, Summary, Sweep};
 use serde_json::{Map, Value, json};
-use std::fmt::Write;
 
 /// The statistics of a metric.
 pub(super) const COLUMNS: [&str; 7] = ["n", "mean", "min", "p50", "p90", "p99", "max"];
+
+/// Returns the [`COLUMNS`] of a metric as JSON.
+pub(super) fn statistics(pool: &Pool) -> Value {
+    let numbers =
+        pool.summary().map(|Summary { mean, min, p50, p90, p99, max }| [mean, min, p50, p90, p99, max].map(number));
+    COLUMNS.into_iter().zip([json!(pool.values.len())].into_iter().chain(numbers.unwrap_or_default())).collect()
+}
 
 /// Formats a statistic for a table.
 pub(super) fn cell(value: &Value) -> String {
@@ -41,10 +47,8 @@ impl Totals {
             self.at_or_below += u64::from(index.is_some_and(|index| sample.is_at_most(index, *bound)));
         }
         self.sweep.add(sample);
-        self.add_failed_runs(
-            outcome.halt.map(|halt| Tally::halted(sample.seed, halt)),
-            outcome.unmet_line.map(|line| Tally::unmet(sample.seed, line)),
-        );
+        Tally::add(&mut self.halted, outcome.halt.map(|halt| Tally::halted(sample.seed, halt)));
+        Tally::add(&mut self.unmet, outcome.unmet_line.map(|line| Tally::unmet(sample.seed, line)));
     }
 
     /// Returns whether `other` has the same bound and metrics. A tool may have sorted the metrics of a file.
@@ -64,12 +68,8 @@ impl Totals {
                 pool.values.extend(more.values);
             }
         }
-        self.add_failed_runs(other.halted, other.unmet);
-    }
-
-    fn add_failed_runs(&mut self, halted: Option<Tally>, unmet: Option<Tally>) {
-        self.halted = Tally::sum(self.halted.take().into_iter().chain(halted));
-        self.unmet = Tally::sum(self.unmet.take().into_iter().chain(unmet));
+        Tally::add(&mut self.halted, other.halted);
+        Tally::add(&mut self.unmet, other.unmet);
     }
 
     /// Returns the fraction of runs at or below the bound.
@@ -89,8 +89,7 @@ impl Totals {
 
     pub(super) fn to_json(&self) -> Value {
         let pools = &self.sweep.pools;
-        let metrics =
-            pools.iter().map(|(name, pool)| (name.clone(), output::summary(pool.values.len(), pool.summary())));
+        let metrics = pools.iter().map(|(name, pool)| (name.clone(), statistics(pool)));
         let undefined = pools.iter().map(|(name, pool)| (name.clone(), json!(pool.undefined)));
         let mut value = json!({
             "runs": self.sweep.runs,
@@ -110,25 +109,15 @@ impl Totals {
 
     pub(super) fn to_text(&self) -> String {
         let value = self.to_json();
-        let mut output = format!("{} runs\n{:<20}", value["runs"], "");
-        // Writing to a string cannot fail.
-        for column in COLUMNS {
-            let _ = write!(output, " {column:>12}");
-        }
-        output.push_str("    undefined\n");
+        let row = |name: &str, cells: [String; 7], undefined: &str| {
+            format!("{name:<20}{} {undefined:>12}", cells.map(|cell| format!(" {cell:>12}")).concat())
+        };
+        let mut lines = vec![format!("{} runs", self.sweep.runs), row("", COLUMNS.map(str::to_owned), "undefined")];
         for (name, summary) in value["metrics"].as_object().into_iter().flatten() {
-            let _ = write!(output, "{name:<20}");
-            for column in COLUMNS {
-                let _ = write!(output, " {:>12}", cell(&summary[column]));
-            }
-            let _ = writeln!(output, " {:>12}", value["undefined"][name].to_string());
+            lines.push(row(name, COLUMNS.map(|column| cell(&summary[column])), &value["undefined"][name].to_string()));
         }
-        if let Some(fraction) = value.get("at_most") {
-            let _ = writeln!(output, "fraction of runs within --at-most: {fraction}");
-        }
-        for note in self.notes() {
-            let _ = writeln!(output, "note: {note}");
-        }
-        output
+        lines.extend(value.get("at_most").map(|fraction| format!("fraction of runs within --at-most: {fraction}")));
+        lines.extend(self.notes().iter().map(|note| format!("note: {note}")));
+        lines.join("\n") + "\n"
     }
 }

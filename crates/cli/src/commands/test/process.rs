@@ -1,13 +1,13 @@
 //! A node's process. It is killed when its [`Process`] is dropped, or when this command ends.
 
-#[cfg(unix)]
 use super::cleanup::Cleanup;
 use super::pipes::{Input, read_lines};
 use consistory_programs::{LINE_BYTES_MAX, Output};
-use std::io;
+#[cfg(unix)]
+use serde::de::IgnoredAny;
 use std::process::{Child, Command, ExitStatus, Stdio};
-use std::thread;
 use std::time::{Duration, Instant};
+use std::{io, thread};
 
 /// How long the last output of a process is awaited. Its children may keep the pipes open for ever.
 const LAST_OUTPUT: Duration = Duration::from_millis(200);
@@ -74,9 +74,6 @@ fn message(line: String) -> Output {
         return Output::Stdout(line);
     }
     let reason = format!("it wrote more than {} MB without a line break", LINE_BYTES_MAX >> 20);
-    let is_json_so_far = match serde_json::from_str::<serde::de::IgnoredAny>(&line) {
-        Ok(_) => true,
-        Err(error) => error.is_eof(),
-    };
+    let is_json_so_far = serde_json::from_str::<IgnoredAny>(&line).err().is_none_or(|error| error.is_eof());
     if is_json_so_far { Output::Limit(reason) } else { Output::Exit(format!("killed, because {reason}")) }
 }

@@ -2,7 +2,7 @@
 
 use super::recording::Recording;
 use super::{Test, english};
-use crate::output::{CliError, Status, escape_line, print, print_json};
+use crate::output::{CliError, Status, escaped_lines, print, print_json};
 use consistory_kernel::Time;
 use consistory_programs::{Challenge, Clue, Explanation, Failure, Figures, Trial};
 use consistory_scene::Text;
@@ -78,8 +78,7 @@ impl Report {
         if arguments.json {
             print_json(&self.json(verdict))?;
         } else {
-            let lines = self.lines(arguments.challenge, verdict);
-            print(&lines.iter().map(|line| escape_line(line).into_owned() + "\n").collect::<String>())?;
+            print(&escaped_lines(&self.lines(arguments.challenge, verdict)))?;
         }
         Ok(status)
     }
@@ -99,10 +98,8 @@ impl Report {
             // A rate below the requested one is reported only if the user has chosen the rate, which a challenge does
             // not allow.
             let low_rate = if challenge.is_none() { figures.low_rate() } else { None };
-            section(
-                title.map_or("Totals".to_owned(), |key| format!("{}: {outcome}", english(&Text::key(key)))),
-                figures.lines().iter().chain(&low_rate).map(english).collect(),
-            );
+            let title = title.map_or("Totals".to_owned(), |key| format!("{}: {outcome}", english(&Text::key(key))));
+            section(title, figures.lines().iter().chain(&low_rate).map(english).collect());
         }
         section("Raft's rules".to_owned(), sentences(&Figures::unchecked_raft_rules(&self.figures)));
         let page = "To see the run, append this to the address of a Consistory site";

@@ -57,10 +57,8 @@ impl Causes {
             "" => first,
             id => choose(id, &violations, |property| &property.id)?,
         };
-        let (property, _) = (0_u8..)
-            .zip(run.setup().spec.properties)
-            .find(|(_, property)| property.id == chosen.id)
-            .ok_or_else(no_violation)?;
+        let mut properties = (0_u8..).zip(run.setup().spec.properties);
+        let (property, _) = properties.find(|(_, property)| property.id == chosen.id).ok_or_else(no_violation)?;
         let curve = Futures::new(run.setup(), run.timeline(), property).ok_or_else(no_violation)?.curve(futures);
         Ok(Self {
             run,
@@ -195,14 +193,11 @@ impl Experiment for Causes {
         let head = ["lab.after-step", "lab.violating", "lab.not-violating"].map(word).into();
         let halted = tally("lab.futures-halted", self.halted);
         series.extend(halted.iter().map(translate).map(Series::note));
+        let x = Axis::numbers(word("lab.futures-start"));
         let sentences = [is_complete.then(|| self.conclusion(&causes, translate)), halted];
         Report {
             sentences: sentences.iter().flatten().map(translate).collect(),
-            figure: Some(Figure {
-                x: Axis::numbers(word("lab.futures-start")),
-                y: Axis::numbers(title.clone()),
-                series,
-            }),
+            figure: Some(Figure { x, y: Axis::numbers(title.clone()), series }),
             tables: vec![Table { caption: title, head, rows }],
             extremes: Vec::new(),
             causes: causes.iter().map(|cause| (cause.step, self.time(cause.step))).collect(),

@@ -1,5 +1,6 @@
 //! [`Experiment`]: what sweeps, searches and random futures have in common.
 
+use crate::SeedOutcome;
 use crate::experiments::{Choice, Pick, Report, Translate, TranslateTo};
 use consistory_session::{LiveRun, Opened, SessionError};
 use serde::{Deserialize, Serialize};
@@ -35,6 +36,14 @@ pub struct RunOutcome {
     pub(crate) memory: u64,
     /// The shrunk scenario, if it is what a search looks for.
     pub(crate) found: Option<String>,
+}
+
+impl RunOutcome {
+    /// Reports these values for a run of a sweep.
+    pub(crate) fn of_seed(outcome: &SeedOutcome, values: Vec<f64>) -> Self {
+        let has_skipped = outcome.skipped_actions > 0;
+        Self { values, is_halted: outcome.halt.is_some(), has_skipped, memory: outcome.memory, found: None }
+    }
 }
 
 /// A list of runs, each of which depends only on its [`RunId`], and the result of the first so many.

@@ -107,10 +107,8 @@ impl Ending {
     pub(crate) fn at_step(run: &mut LiveRun, step: StepId) -> Self {
         seek_step(run, step);
         let line = feed::summary_line(feed::of_step(run.timeline(), step));
-        let sentences = match line {
-            Some(line) => vec![event_sentence(line.time, line.text)],
-            None => Vec::new(),
-        };
+        let sentences =
+            Vec::from_iter(line.map(|line| text!("lab.why.event", time = Arg::Time(line.time), event = line.text)));
         Self { time: run.now(), sentences }
     }
 
@@ -165,10 +163,6 @@ pub(crate) fn property_name(run: &LiveRun, violation: &Violation) -> Arg {
     Arg::Word(property.map_or(violation.property, |property| property.name))
 }
 
-fn event_sentence(time: Time, text: Text) -> Text {
-    text!("lab.why.event", time = Arg::Time(time), event = text)
-}
-
 /// Lists the varied parameters, the parameters that differ from the protocol's defaults, and the seed. Returns `None`
 /// if the list is empty.
 fn settings(run: &LiveRun, varied: &[&str]) -> Option<Text> {
@@ -178,15 +172,9 @@ fn settings(run: &LiveRun, varied: &[&str]) -> Option<Text> {
         varied.contains(&parameter.name) || changed.iter().any(|(name, _)| *name == parameter.name)
     });
     // The varied parameters come first, and the seed comes last. (`false` sorts before `true`.)
-    parameters.sort_by_key(|parameter| {
-        let is_fixed = !varied.contains(&parameter.name);
-        let is_seed = parameter.name == "seed";
-        (is_fixed, is_seed)
-    });
+    parameters.sort_by_key(|parameter| (!varied.contains(&parameter.name), parameter.name == "seed"));
     // A parameter can change during the run. The caption gives the value with which the run started.
-    let at_start = parameters
-        .into_iter()
-        .map(|parameter| ParameterInfo { value: parameter.at_start.clone(), ..parameter }.setting());
+    let at_start = parameters.into_iter().map(|one| ParameterInfo { value: one.at_start.clone(), ..one }.setting());
     Some(text!("lab.why.settings", settings = list(at_start)?))
 }
 

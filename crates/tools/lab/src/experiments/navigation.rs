@@ -57,17 +57,9 @@ impl Table {
     /// Moving up or down may also change the column.
     pub fn neighbour(&self, [row, column]: [usize; 2], arrow: Arrow) -> Option<[usize; 2]> {
         let is_ahead = |[other_row, other_column]: &[usize; 2]| {
-            let fits_vertically = match arrow.down {
-                ..0 => *other_row < row,
-                0 => *other_row == row,
-                1.. => *other_row > row,
-            };
-            let fits_horizontally = match arrow.right {
-                ..0 => *other_column < column,
-                0 => true,
-                1.. => *other_column > column,
-            };
-            fits_vertically && fits_horizontally
+            // An ordering converts to -1, 0 or 1.
+            let (down, right) = (other_row.cmp(&row) as i8, other_column.cmp(&column) as i8);
+            down == arrow.down && (arrow.right == 0 || right == arrow.right)
         };
         let distance =
             |[other_row, other_column]: &[usize; 2]| (other_row.abs_diff(row), other_column.abs_diff(column));

@@ -82,12 +82,9 @@ impl Subject {
     /// Gives the missing fields of every tool the values that suit this run.
     pub fn complete(&self, address: Address) -> Address {
         let violated = self.violations().into_iter().next().map(|property| property.id);
-        let broken = violated.clone().or_else(|| {
-            let mut mutants = self.run.setup().spec.mutants.iter().enumerate();
-            mutants
-                .find(|(index, _)| self.run.setup().mutants >> index & 1 == 1)
-                .map(|(_, mutant)| mutant.breaks.to_owned())
-        });
+        let setup = self.run.setup();
+        let mutant = setup.spec.mutants.iter().enumerate().find(|(index, _)| setup.mutants >> index & 1 == 1);
+        let broken = violated.as_deref().or(mutant.map(|(_, mutant)| mutant.breaks));
         let mut quantities = metrics::quantities(&self.run);
         // Only an address made from the open run has an `end`. Any other comes from a link, whose default metric must
         // stay what it was before `FIRST_LEADER` existed.
@@ -99,7 +96,7 @@ impl Subject {
         let indicator = violated.as_ref().map(|id| Indicator::Violated(id).to_string());
         let metric = indicator.or(measured.map(|(metric, _)| metric.id));
         let goals = self.named_goals();
-        let goal = goals.iter().find(|goal| goal.id.strip_suffix(" violated") == broken.as_deref()).or(goals.first());
+        let goal = goals.iter().find(|goal| goal.id.strip_suffix(" violated") == broken).or(goals.first());
         address
             .or("metric", metric.unwrap_or_else(|| "messages".to_owned()))
             .or("seeds", format!("1..{}", sweep::SEEDS))
@@ -128,11 +125,8 @@ impl Subject {
     pub fn violations(&self) -> Vec<Choice> {
         let checks = self.start.checks();
         let timeline = self.run.timeline();
-        let ids = timeline
-            .tip()
-            .violations()
-            .iter()
-            .filter_map(|violation| timeline.spec.properties.get(usize::from(violation.property)));
+        let violations = timeline.tip().violations().iter();
+        let ids = violations.filter_map(|violation| timeline.spec.properties.get(usize::from(violation.property)));
         let checks = ids.filter_map(|property| checks.iter().find(|check| check.id == property.id));
         checks.map(|check| Choice::new(check.id, check.name.clone())).collect()
     }

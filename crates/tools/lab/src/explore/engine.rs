@@ -153,21 +153,16 @@ impl<'a, S: Space> Search<'a, S> {
     }
 
     fn check_properties(&mut self, state: &S::State, number: u32) {
-        let mut index = 0;
-        while let Some(property) = self.unresolved.get(index).copied() {
-            let kind = self.space.properties()[property].kind;
-            match (kind, self.space.holds(state, property)) {
-                (Kind::Always, true) | (Kind::Reachable, false) => index += 1,
-                (Kind::Reachable, true) => {
-                    self.unresolved.remove(index);
-                }
-                (Kind::Always, false) => {
-                    self.unresolved.remove(index);
-                    self.violated.push((property, number));
-                    self.has_ended = true;
-                }
+        self.unresolved.retain(|&property| {
+            let is_invariant = self.space.properties()[property].kind == Kind::Always;
+            let holds = self.space.holds(state, property);
+            if is_invariant && !holds {
+                self.violated.push((property, number));
+                self.has_ended = true;
             }
-        }
+            // An invariant is open while it holds, and a goal until it holds.
+            holds == is_invariant
+        });
     }
 
     fn explored(&self) -> Exploration {

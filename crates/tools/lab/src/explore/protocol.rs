@@ -17,7 +17,6 @@ use consistory_protocol_api::{AnySetup, AnySpec, FailureModel, Instruments};
 use consistory_scene::Expectation;
 use consistory_session::scenario;
 use std::cell::Cell;
-use std::fmt::Write;
 
 /// The message latency during exploration. It is longer than the playback of any counterexample.
 const FOREVER: Time = 600_000 * MS;
@@ -177,9 +176,7 @@ impl Interleavings {
                 continue;
             }
             known.push(fingerprint);
-            let from = flight.from;
-            let to = flight.to;
-            let kind = flight.body.kind();
+            let (from, to, kind) = (flight.from, flight.to, flight.body.kind());
             let mut same_kind =
                 flights.iter().filter(|other| (other.from, other.to, other.body.kind()) == (from, to, kind));
             let is_oldest = same_kind.next().is_some_and(|oldest| oldest.id == flight.id);
@@ -228,13 +225,11 @@ impl Interleavings {
         let start = Run { setup: self.setup.clone(), edits: Vec::new(), until: 0 };
         let mut text = format!("# Found by model checking: a shortest counterexample.\n{}", start.text());
         let mut time = 0;
-        for step in violation.trace.iter().skip(1) {
+        text.extend(violation.trace.iter().skip(1).map(|step| {
             time += STEP;
-            // Writing to a string cannot fail.
-            let _ = writeln!(text, "at {}ms {step}", time / MS);
-        }
-        let _ = writeln!(text, "run 10ms\nexpect {} violated\ncursor {}ms", violation.property, time / MS + 10);
-        text
+            format!("at {}ms {step}\n", time / MS)
+        }));
+        format!("{text}run 10ms\nexpect {} violated\ncursor {}ms\n", violation.property, time / MS + 10)
     }
 }
 

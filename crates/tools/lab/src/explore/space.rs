@@ -59,8 +59,7 @@ pub trait Space {
 
     /// Returns whether `state` is within the bounds of the search. A state outside them is counted and checked, but not
     /// expanded.
-    fn within(&self, state: &Self::State) -> bool {
-        let _ = state;
+    fn within(&self, _state: &Self::State) -> bool {
         true
     }
 

@@ -1,9 +1,9 @@
 //! The injector's actions: how each kind of fault and client operation picks its target.
 
 use super::{DiskFaults, FaultInjector, OBJECTS};
-use crate::profile::{self, Action, Strategy};
+use crate::profile::{Action, Strategy, latency};
 use consistory_kernel::{
-    AnyWorld, DiskOutcome, Edit, Fault, MS, MessageAction, OpKind, Opaque, ProcessId, ProcessStatus,
+    AnyWorld, Behaviour, DiskOutcome, Edit, Fault, MS, MessageAction, OpKind, Opaque, ProcessId, ProcessStatus,
 };
 use consistory_protocol_api::{AnySpec, FailureModel};
 use consistory_session::scenario::edits_of_statement;
@@ -12,82 +12,68 @@ impl FaultInjector {
     /// Performs an action, or its substitute within the protocol's failure model.
     pub(super) fn act(&mut self, act: Action) {
         self.inject_byzantine();
-        match within_failure_model(self.setup.spec, act) {
+        let edit = match within_failure_model(self.setup.spec, act) {
             Action::Invoke
                 if !self.spec().random_commands.is_empty() && (self.setup.clients == 0 || self.rng.percent(50)) =>
             {
-                self.run_statement();
+                return self.run_statement();
             }
-            Action::Invoke => self.invoke(),
-            Action::Crash => self.crash(),
-            Action::Restart => self.restart(),
-            Action::CrashRestart => self.crash_and_restart(),
-            Action::CrashAll => self.crash_all(),
-            Action::Pause => self.pause(),
-            Action::Resume => {
-                let paused = self.nodes(ProcessStatus::Paused);
-                let node = self.rng.pick_any(&paused);
-                self.apply_any(node.map(Edit::Resume));
-            }
-            Action::TimeOut => {
-                let node = self.any_node();
-                self.apply(Edit::Rearm(node, 0));
-            }
-            Action::SimultaneousTimeouts => self.time_out_two(),
-            Action::FailLeader => self.fail_leader(),
-            Action::Cut => self.cut(),
+            Action::Invoke => return self.invoke(),
+            Action::Crash => return self.crash(),
+            Action::Restart => return self.restart(),
+            Action::CrashRestart => return self.crash_and_restart(),
+            Action::CrashAll => return self.crash_all(),
+            Action::SimultaneousTimeouts => return self.time_out_two(),
+            Action::FailLeader => return self.fail_leader(),
+            Action::Cut => return self.cut(),
+            Action::Partition => return self.partition(),
+            Action::Message => return self.disturb_message(),
+            Action::Pause => Some(self.victim()).filter(|node| self.may_stop(*node)).map(Edit::Pause),
+            Action::Resume => self.rng.pick_any(&self.nodes(ProcessStatus::Paused)).map(Edit::Resume),
+            Action::TimeOut => Some(Edit::Rearm(self.any_node(), 0)),
             Action::Restore => {
                 let cuts: Vec<_> = self.world.network().cuts().collect();
-                let link = self.rng.pick_any(&cuts);
-                self.apply_any(link.map(|(from, to)| Edit::Mend(from, to)));
+                self.rng.pick_any(&cuts).map(|(from, to)| Edit::Mend(from, to))
             }
-            Action::Partition => self.partition(),
-            Action::Heal => {
-                self.apply(Edit::Heal);
-            }
-            Action::Skew => {
-                let (node, ppm) = (self.any_node(), self.rng.pick(&[-400_000, -50_000, 0, 50_000, 500_000]));
-                self.apply(Edit::Skew(node, ppm));
-            }
-            Action::Loss => {
-                let loss = self.rng.pick(&[0, 20_000, 200_000, 500_000]);
-                self.apply(Edit::Loss(loss));
-            }
-            Action::Duplication => {
-                let duplicate = self.rng.pick(&[0, 20_000, 300_000]);
-                self.apply(Edit::Duplication(duplicate));
-            }
-            Action::Latency => {
-                let latency = profile::latency(&mut self.rng);
-                self.apply(Edit::Latency(latency));
-            }
-            Action::SlowLink => {
-                let (from, to) = (self.victim(), self.any_node());
-                let latency = profile::latency(&mut self.rng);
-                self.apply(Edit::LinkLatency(from, to, latency));
-            }
-            Action::Message => self.disturb_message(),
-            Action::Slow => {
-                let (node, time) = (self.victim(), self.rng.pick(&[0, MS, 10 * MS, 40 * MS]));
-                self.apply(Edit::Slow(node, time));
-            }
-            Action::SlowDisk => {
-                let (node, time) = (self.victim(), self.rng.pick(&[0, MS, 20 * MS, 100 * MS]));
-                self.apply(Edit::SlowDisk(node, time));
-            }
-            Action::Jump => {
-                let (node, by) = (self.any_node(), self.rng.pick(&[-300_000, -20_000, 20_000, 300_000]));
-                self.apply(Edit::Jump(node, by));
-            }
+            Action::Heal => Some(Edit::Heal),
+            Action::Skew => Some(Edit::Skew(self.any_node(), self.rng.pick(&[-400_000, -50_000, 0, 50_000, 500_000]))),
+            Action::Loss => Some(Edit::Loss(self.rng.pick(&[0, 20_000, 200_000, 500_000]))),
+            Action::Duplication => Some(Edit::Duplication(self.rng.pick(&[0, 20_000, 300_000]))),
+            Action::Latency => Some(Edit::Latency(latency(&mut self.rng))),
+            Action::SlowLink => Some(Edit::LinkLatency(self.victim(), self.any_node(), latency(&mut self.rng))),
+            Action::Slow => Some(Edit::Slow(self.victim(), self.rng.pick(&[0, MS, 10 * MS, 40 * MS]))),
+            Action::SlowDisk => Some(Edit::SlowDisk(self.victim(), self.rng.pick(&[0, MS, 20 * MS, 100 * MS]))),
+            Action::Jump => Some(Edit::Jump(self.any_node(), self.rng.pick(&[-300_000, -20_000, 20_000, 300_000]))),
             Action::Flap => {
                 let (from, to) = (self.victim(), self.any_node());
                 let (up, down) = (self.rng.magnitude(MS, 300 * MS), self.rng.magnitude(MS, 300 * MS));
-                self.apply(Edit::Flap { from, to, up, down });
+                Some(Edit::Flap { from, to, up, down })
             }
-            Action::Reordering => {
-                let reorder = self.rng.pick(&[0, 20_000, 300_000]);
-                self.apply(Edit::Reordering(reorder));
-            }
+            Action::Reordering => Some(Edit::Reordering(self.rng.pick(&[0, 20_000, 300_000]))),
+        };
+        self.apply_any(edit);
+    }
+
+    /// Sometimes changes a faulty node's behaviour or alters its message. It draws nothing for other protocols.
+    fn inject_byzantine(&mut self) {
+        if !self.spec().tolerates(Fault::Byzantine) {
+            return;
+        }
+        let node = self.victim();
+        if self.world.may_be_byzantine(node)
+            && self.rng.percent(if self.world.behaviour(node).is_some() { 10 } else { 30 })
+        {
+            // Equivocation is the most dangerous, and collusion needs several nodes to do it.
+            let behaviour = if self.rng.percent(40) { Behaviour::Equivocate } else { self.rng.pick(Behaviour::ALL) };
+            self.execute(&format!("byzantine {} {}", self.setup.names().name(node), behaviour.keyword()));
+        }
+        let own = self.world.flights().filter(|flight| self.world.behaviour(flight.from).is_some());
+        let own: Vec<_> = own.map(|flight| (flight.from, flight.to, flight.body.kind())).collect();
+        if let Some((from, to, kind)) = self.rng.pick_any(&own).filter(|_| self.rng.percent(30)) {
+            // Unlike an id, this still names the message after shrinking has removed others.
+            let names = self.setup.names();
+            let kind = self.spec().messages.get(usize::from(kind)).map_or("response", |style| style.name);
+            self.execute(&format!("alter {} -> {} {kind}", names.name(from), names.name(to)));
         }
     }
 
@@ -130,7 +116,7 @@ impl FaultInjector {
     }
 
     /// Applies a statement, unless it is invalid in this run.
-    pub(super) fn execute(&mut self, statement: &str) {
+    fn execute(&mut self, statement: &str) {
         for edit in edits_of_statement(&self.setup, statement).unwrap_or_default() {
             self.apply(edit);
         }
@@ -141,13 +127,6 @@ impl FaultInjector {
         if self.may_stop(node) {
             let disk = self.disk();
             self.apply(Edit::Crash(node, disk));
-        }
-    }
-
-    fn pause(&mut self) {
-        let node = self.victim();
-        if self.may_stop(node) {
-            self.apply(Edit::Pause(node));
         }
     }
 
@@ -288,7 +267,7 @@ impl FaultInjector {
     }
 
     /// Returns the last leader with the profile's targeting probability, and otherwise a random node.
-    pub(super) fn victim(&mut self) -> ProcessId {
+    fn victim(&mut self) -> ProcessId {
         let targets_leader = self.rng.percent(self.profile.leader_target_percent);
         let leader = self.last_leader().map(|(_, node)| node).filter(|_| targets_leader);
         leader.unwrap_or_else(|| self.any_node())

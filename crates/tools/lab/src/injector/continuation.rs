@@ -38,6 +38,7 @@ impl FaultInjector {
     pub(crate) fn continuing(fork: Fork, seed: u32, end: Time, disks: DiskFaults) -> Self {
         let Fork { past, world, leader, inputs } = fork;
         let mut rng = Rng::new(seed.into());
+        let end = Some(end.min(TIME_MAX));
         Self {
             setup: past.setup,
             journal: Journal::from_step(world.steps()),
@@ -48,12 +49,7 @@ impl FaultInjector {
             disks,
             value: VALUE_OFFSET,
             candidates: [ProcessId(0); 2],
-            continuation: Continuation {
-                leader,
-                inputs: inputs.into(),
-                faults_left: None,
-                end: Some(end.min(TIME_MAX)),
-            },
+            continuation: Continuation { leader, inputs: inputs.into(), faults_left: None, end },
         }
     }
 

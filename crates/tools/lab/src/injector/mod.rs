@@ -5,7 +5,6 @@
 //! an ordinary [`Run`].
 
 mod actions;
-mod byzantine;
 mod continuation;
 
 use crate::profile::FaultProfile;
@@ -193,19 +192,17 @@ impl FaultInjector {
 
     /// Advances time to the next action. Returns `false` if `stop` ended the run.
     fn wait(&mut self, stop: &impl Fn(&AnyWorld) -> bool) -> bool {
-        if self.rng.percent(self.profile.leader_wait_percent) {
+        let gap = if self.rng.percent(self.profile.leader_wait_percent) {
             let before = self.last_leader().map(|(step, _)| step);
-            let deadline = self.world.time() + LEADER_WAIT;
             let is_new = |injector: &Self| injector.last_leader().map(|(step, _)| step) != before;
-            if !self.advance_to(deadline, stop, is_new) {
+            if !self.advance_to(self.world.time() + LEADER_WAIT, stop, is_new) {
                 return false;
             }
             // How far a new leader gets before the next fault decides the outcome of its term.
-            let gap =
-                if self.rng.percent(50) { self.rng.magnitude(100, 60 * MS) } else { self.rng.between(0, 120 * MS) };
-            return self.advance_to(self.world.time() + gap, stop, |_| false);
-        }
-        let gap = self.rng.magnitude(100, self.profile.gap);
+            if self.rng.percent(50) { self.rng.magnitude(100, 60 * MS) } else { self.rng.between(0, 120 * MS) }
+        } else {
+            self.rng.magnitude(100, self.profile.gap)
+        };
         self.advance_to(self.world.time() + gap, stop, |_| false)
     }
 
@@ -250,10 +247,7 @@ impl FaultInjector {
 
     /// Returns the node that was last marked as leader, with the step of that mark.
     fn last_leader(&self) -> Option<(StepId, ProcessId)> {
-        let mut marked = self.journal.marked().rev();
-        marked
-            .find(|note| note.mark == Some(MarkKind::Leader))
-            .map(|note| (note.step, note.actor))
-            .or(self.continuation.leader)
+        let mark = self.journal.marked().rev().find(|note| note.mark == Some(MarkKind::Leader));
+        mark.map(|note| (note.step, note.actor)).or(self.continuation.leader)
     }
 }

@@ -20,8 +20,8 @@ impl Display for AsJson<'_> {
             Value::Bool(_) | Value::Number(_) => self.0.fmt(formatter),
             Value::Text(text) => serde_json::Value::from(&**text).fmt(formatter),
             // The set encodes an object.
-            Value::Set(_) if members().all(|member| Entry::of(member).is_some()) => {
-                enclose(formatter, '{', members().filter_map(Entry::of), '}')
+            Value::Set(_) if members().all(|member| entry(member).is_some()) => {
+                enclose(formatter, '{', members().filter_map(entry), '}')
             }
             // Any other set encodes a number, or is written as an array. A list is always an array.
             Value::Set(_) | Value::List(_) => match number_text(self.0) {
@@ -39,24 +39,11 @@ fn number_text(value: &Value) -> Option<&str> {
     (members.len() == 1).then_some(text)
 }
 
-/// A field of an object.
-struct Entry<'a> {
-    key: &'a Value,
-    value: &'a Value,
-}
-
-impl<'a> Entry<'a> {
-    fn of(member: &'a Value) -> Option<Self> {
-        let Value::List(pair) = member else { return None };
-        let [key @ Value::Text(_), value] = &**pair else { return None };
-        Some(Self { key, value })
-    }
-}
-
-impl Display for Entry<'_> {
-    fn fmt(&self, formatter: &mut Formatter<'_>) -> fmt::Result {
-        write!(formatter, "{}:{}", AsJson(self.key), AsJson(self.value))
-    }
+/// Displays a member of a set as a field of an object, if it encodes one.
+fn entry(member: &Value) -> Option<impl Display> {
+    let Value::List(pair) = member else { return None };
+    let [key @ Value::Text(_), value] = &**pair else { return None };
+    Some(fmt::from_fn(move |formatter| write!(formatter, "{}:{}", AsJson(key), AsJson(value))))
 }
 
 impl super::Op {

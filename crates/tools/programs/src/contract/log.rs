@@ -21,10 +21,8 @@ pub(crate) type Offsets = BTreeMap<u32, i64>;
 /// An operation on logs.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub(crate) enum LogOp {
-    Send {
-        key: u32,
-        message: u32,
-    },
+    /// Appends a message to the log of a key.
+    Send { key: u32, message: u32 },
     /// A planned poll of these keys. It becomes a [`Self::Poll`] when it is sent, since only then are the offsets
     /// known.
     Consume(Vec<u32>),
@@ -32,6 +30,7 @@ pub(crate) enum LogOp {
     Scan(Scan),
     /// A poll from these offsets. A final poll also has the scan that it belongs to.
     Poll(Offsets, Option<Scan>),
+    /// Stores how far the logs have been processed.
     Commit(Offsets),
     /// Lists the committed offsets of these keys. This also assigns the keys to the client, which forgets its positions
     /// in all other keys.
@@ -127,9 +126,7 @@ impl LogOp {
     pub(super) fn arguments(&self) -> Vec<(&'static str, Json)> {
         match self {
             Self::Send { key, message } => vec![("key", key.to_string().into()), ("msg", json!(message))],
-            Self::Poll(offsets, _) | Self::Commit(offsets) => {
-                vec![("offsets", json!(offsets))]
-            }
+            Self::Poll(offsets, _) | Self::Commit(offsets) => vec![("offsets", json!(offsets))],
             Self::Scan(scan) => vec![("keys", scan.batch().iter().map(u32::to_string).collect())],
             Self::Consume(keys) | Self::ListCommitted(keys) => {
                 vec![("keys", keys.iter().map(u32::to_string).collect())]

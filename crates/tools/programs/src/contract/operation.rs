@@ -6,6 +6,7 @@ use super::log::{LogOp, Positions};
 use super::message::{Message, abridged, field, value};
 use super::transaction::Transaction;
 use super::workload::Workload;
+use Op::{Add, AddElement, Broadcast, Log, Subtract, Write};
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{Operation, RequestError};
 use consistory_protocol_api::ClientOp;
@@ -94,25 +95,15 @@ impl Op {
     }
 
     pub(crate) fn is_final(&self) -> bool {
-        matches!(
-            self,
-            Self::Read { is_final: true, .. }
-                | Self::Log(LogOp::Scan(_) | LogOp::Poll(_, Some(_)))
-                | Self::Txn(Transaction { is_final: true, .. })
-        )
+        match self {
+            Self::Read { is_final, .. } | Self::Txn(Transaction { is_final, .. }) => *is_final,
+            _ => matches!(self, Self::Log(op) if op.scan().is_some()),
+        }
     }
 
     /// Returns whether its response is only an acknowledgement.
     fn has_no_result(&self) -> bool {
-        matches!(
-            self,
-            Self::Broadcast(_)
-                | Self::Add(_)
-                | Self::Subtract(_)
-                | Self::AddElement(_)
-                | Self::Write { .. }
-                | Self::Log(LogOp::Commit(_))
-        )
+        matches!(self, Broadcast(_) | Add(_) | Subtract(_) | AddElement(_) | Write { .. } | Log(LogOp::Commit(_)))
     }
 
     pub(crate) fn belongs_to(&self, workload: Workload) -> bool {

@@ -67,9 +67,7 @@ impl Services {
             "lww-kv" => self.access_eventual(key, access, random),
             _ => {
                 let (response, update) = access.apply(self.linearizable.get(&key));
-                if let Some(stored) = update {
-                    self.linearizable.insert(key, stored);
-                }
+                self.linearizable.extend(update.map(|stored| (key, stored)));
                 response
             }
         }
@@ -126,14 +124,11 @@ impl Access {
             let json = fields.get(name).copied().or(absent)?;
             Some((value(json)?, json.get().into()))
         };
+        let creates = field(fields, "create_if_not_exists") == Some(true);
         let access = match name {
             "read" => Self::Read,
             "write" => Self::Write(get("value")?),
-            _ => Self::Cas {
-                from: get("from")?,
-                to: get("to")?,
-                creates: field(fields, "create_if_not_exists") == Some(true),
-            },
+            _ => Self::Cas { from: get("from")?, to: get("to")?, creates },
         };
         let (key, _) = get("key")?;
         Some((key, access))

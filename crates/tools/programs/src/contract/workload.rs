@@ -155,17 +155,11 @@ impl Topology {
         // The width of the smallest square grid that holds all nodes.
         let side = (nodes - 1).isqrt() + 1;
         (0..nodes).filter(move |other| {
-            let low = node.min(*other);
-            let high = node.max(*other);
-            if low == high {
-                return false;
-            }
+            let (low, high) = (node.min(*other), node.max(*other));
             match self {
-                Self::Grid => {
-                    let is_below = high - low == side;
-                    let is_next_in_row = high - low == 1 && high % side != 0;
-                    is_below || is_next_in_row
-                }
+                _ if low == high => false,
+                // The higher node is below the lower one, or next to it in the same row.
+                Self::Grid => high - low == side || (high - low == 1 && high % side != 0),
                 Self::Total => true,
                 Self::Tree(children) => (high - 1) / children == low,
             }

@@ -60,26 +60,18 @@ impl LinkAction {
     }
 }
 
+/// What happens at some time. A `Lag` ends at that time, and has the given length.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 enum Entry<'a> {
     Output(String, Cow<'a, Output>),
-    Request {
-        client: String,
-        node: String,
-        operation: String,
-    },
+    Request { client: String, node: String, operation: String },
     Partition(Vec<String>),
     Heal,
-    Link {
-        from: String,
-        to: String,
-        action: LinkAction,
-    },
+    Link { from: String, to: String, action: LinkAction },
     Kill(String),
     Restart(String),
     Recover,
-    /// A lag of this length has ended.
     Lag(Time),
     End,
 }

@@ -55,10 +55,7 @@ impl Shown {
     /// Returns the number to show on a node's disc: the term, or else the value of its first field if that is a whole
     /// number.
     fn number(&self) -> Option<u32> {
-        self.term.or_else(|| {
-            let (_, first_value) = self.fields.first()?;
-            first_value.parse().ok()
-        })
+        self.term.or_else(|| self.fields.first().and_then(|(_, value)| value.parse().ok()))
     }
 
     /// Returns the node's disc. `highest` is the highest number on any disc.

@@ -26,12 +26,6 @@ pub struct Log {
     pub text: Rc<str>,
 }
 
-impl Log {
-    pub(super) fn new(time: Time, node: ProcessId, text: Rc<str>) -> Self {
-        Self { time, node, text }
-    }
-}
-
 /// Reports a program's error as a violation. It also collects the nodes' logs and unsuccessful responses, which a
 /// node's own state loses in a crash.
 #[derive(Clone, Default, Hash)]
@@ -157,14 +151,10 @@ impl<'a> Inspection<'a> {
             Some((MessageId(record.item), record.cause))
         };
         let (id, sending_step) = match selection {
-            Selection::Message(id) => {
-                if let Some(sending_step) = self.0.step_of(selection) {
-                    (id, sending_step)
-                } else {
-                    let past_steps = (0..timeline.world().steps().0).rev().map(StepId);
-                    past_steps.filter_map(message_of).find(|(past_id, _)| *past_id == id)?
-                }
-            }
+            Selection::Message(id) => self.0.step_of(selection).map(|step| (id, step)).or_else(|| {
+                let past_steps = (0..timeline.world().steps().0).rev().map(StepId);
+                past_steps.filter_map(message_of).find(|(past_id, _)| *past_id == id)
+            })?,
             Selection::Step(step) => message_of(step)?,
             Selection::Process(_) | Selection::Entry(..) => return None,
         };

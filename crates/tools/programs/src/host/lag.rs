@@ -23,14 +23,9 @@ impl Lags {
     /// Adds a lag that has just ended. The lag is ignored if it is short, or if the previous lag nearly covers it.
     pub(crate) fn add(&mut self, now: Time, length: Time) {
         let lag = now.saturating_sub(length)..now;
+        // Never add a lag that ends before the previous lag, because the list must stay sorted by end.
         let is_nearly_covered_by = |previous: &Range<Time>| {
-            // Never add a lag that ends before the previous lag, because the list must stay sorted by end.
-            if lag.end < previous.end {
-                return true;
-            }
-            let starts_later = previous.start < lag.start;
-            let ends_barely_later = lag.end - previous.end < LAG_MIN;
-            starts_later && ends_barely_later
+            lag.end < previous.end || (previous.start < lag.start && lag.end - previous.end < LAG_MIN)
         };
         if length < LAG_MIN || self.lags.last().is_some_and(is_nearly_covered_by) {
             return;

@@ -188,10 +188,8 @@ impl Server {
             return Ok(());
         };
         if response.name.strip_suffix("_ok") != Some(request) {
-            return Err(Fault::new(
-                response.error("program.error.setup").with("request", plain(request)),
-                response.line,
-            ));
+            let text = response.error("program.error.setup").with("request", plain(request));
+            return Err(Fault::new(text, response.line));
         }
         let options = &cx.config().options;
         if request == INIT.name && options.workload == Workload::Broadcast {
@@ -215,10 +213,7 @@ impl Server {
 
     /// Delivers the `early` messages, and stops holding messages back.
     fn release(&mut self, cx: &mut Context<'_>) -> Result<(), Fault> {
-        for message in self.early.take().unwrap_or_default() {
-            self.deliver(cx, message)?;
-        }
-        Ok(())
+        self.early.take().into_iter().flatten().try_for_each(|message| self.deliver(cx, message))
     }
 
     fn deliver(&mut self, cx: &mut Context<'_>, mut message: Rc<str>) -> Result<(), Fault> {
@@ -243,7 +238,7 @@ impl Server {
             match effect {
                 Effect::Send(Ok(message)) => sent.push(message),
                 Effect::Send(Err(fault)) | Effect::Fail(fault) => return Err(fault.clone()),
-                Effect::Log(text) => self.logs.push(Log::new(cx.now(), cx.me(), text.clone())),
+                Effect::Log(text) => self.logs.push(Log { time: cx.now(), node: cx.me(), text: text.clone() }),
                 Effect::Timer(id, after) => cx.set_timer_after(Timer::Script(*id), Latency::MAX.min(*after)),
                 Effect::Cancel(id) => cx.cancel_timer(Timer::Script(*id)),
                 Effect::Store(key, json) => cx.persist((key.clone(), json.clone())),
@@ -284,7 +279,7 @@ impl Server {
                     self.release(cx)?;
                 }
                 Output::Stderr(line) if self.reporter.take_line(cx, line)? => {}
-                Output::Stderr(line) => self.logs.push(Log::new(*time, cx.me(), line.as_str().into())),
+                Output::Stderr(line) => self.logs.push(Log { time: *time, node: cx.me(), text: line.as_str().into() }),
                 Output::Limit(reason) => {
                     let text = text!("program.error.size", reason = plain(abridged(reason, 200)));
                     return Err(Fault { kind: FaultKind::RunSize, text, line: None });
@@ -331,14 +326,8 @@ impl Server {
         let is_answered = |(serial, _): &(u32, Op)| response.in_reply_to == Some((*serial).into());
         let mut note_unsuccessful = |cx: &Context<'_>, content| {
             let Message { in_reply_to, line, .. } = *response;
-            self.unsuccessful.push(Rc::new(Unsuccessful {
-                time: cx.now(),
-                node: cx.me(),
-                client,
-                in_reply_to,
-                line,
-                content,
-            }));
+            let (time, node) = (cx.now(), cx.me());
+            self.unsuccessful.push(Rc::new(Unsuccessful { time, node, client, in_reply_to, line, content }));
         };
         // A client ignores everything but the response to its current request.
         let Some((serial, op)) = cx.pending_request(client).filter(is_answered) else {

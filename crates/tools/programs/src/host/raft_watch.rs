@@ -48,17 +48,11 @@ impl RaftWatch {
         let reporter = &server.reporter;
         // A program is unintelligible if it displays something other than a complete Raft state. Stop checking it,
         // unless a violation has already been found or the program has asked to be checked as Raft.
-        if reporter.is_unintelligible
-            && self.monitor.finding.is_none()
-            && !self.monitor.coverage.is_raft_check_requested()
-        {
+        let is_optional = self.monitor.finding.is_none() && !self.monitor.coverage.is_raft_check_requested();
+        if reporter.is_unintelligible && is_optional {
             *self = Self { is_abandoned: true, ..Self::default() };
         }
-        if self.is_abandoned {
-            return;
-        }
-        let last_observed = self.observed.insert(node, reporter.steps);
-        if last_observed == Some(reporter.steps) {
+        if self.is_abandoned || self.observed.insert(node, reporter.steps) == Some(reporter.steps) {
             return;
         }
         // The monitor starts when the first record arrives. If the script is known to report Raft state, the monitor
@@ -84,14 +78,8 @@ impl RaftWatch {
                 checks.violate(FIRST_RULE + finding.rule() as u8, &finding.nodes());
             }
             if self.monitor.finding.is_some() || !changes.is_empty() {
-                let trigger = reporter.trigger.clone();
-                self.history.push(Rc::new(RaftStep {
-                    time: observation.time,
-                    node,
-                    changes,
-                    trigger,
-                    report: report.clone(),
-                }));
+                let (trigger, report) = (reporter.trigger.clone(), report.clone());
+                self.history.push(Rc::new(RaftStep { time: observation.time, node, changes, trigger, report }));
             }
         }
     }

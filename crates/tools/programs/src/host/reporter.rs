@@ -86,17 +86,12 @@ impl Reporter {
             Origin::Shown | Origin::Outdated | Origin::Partial => Source::Shown,
         };
         // Parse the report. An error holds the name of the invalid field. If the JSON is invalid, `log` is blamed.
-        let record = match report.printed() {
-            Some(parsed) => parsed.record(source, |id| find_server(config, id)),
-            None => Err("log"),
-        };
+        let record = report.printed().map_or(Err("log"), |parsed| parsed.record(source, |id| find_server(config, id)));
         if source == Source::Shown {
             // A shown value is read as a Raft state only in the workload `lin-kv`, and only if it has the whole log.
             let has_whole_log = report.origin != Origin::Partial;
             let is_raft_state = record.is_ok() && has_whole_log && config.options.workload == Workload::LinKv;
-            if !is_raft_state {
-                self.is_unintelligible = true;
-            }
+            self.is_unintelligible |= !is_raft_state;
             // After one unusable value, all later values from `node.show` are ignored too.
             if self.is_unintelligible {
                 return Ok(());
@@ -152,9 +147,7 @@ impl Reporter {
         record.members.get_or_insert(Members::counted(cx.config().options.nodes));
         // The replica recognises a restart only if it knows that the node has reported before. A restart has replaced
         // the replica with an empty one, so that flag must be set again.
-        if self.has_restarted {
-            self.replica.is_reported = true;
-        }
+        self.replica.is_reported |= self.has_restarted;
         self.replica.play(cx, &record);
         self.issued.push(Issued { record: Rc::new(record), report });
     }

@@ -44,10 +44,8 @@ impl Shown {
 
 /// Turns names and values into fields, with each value cut to `length` characters.
 fn listed<N: AsRef<str>, V: AsRef<str>>(pairs: impl Iterator<Item = (N, V)>, length: usize) -> Vec<Field> {
-    pairs
-        .take(FIELDS_MAX)
-        .map(|(name, value)| data_field(abridged(name.as_ref(), NAME_MAX), abridged(value.as_ref(), length)))
-        .collect()
+    let field = |(name, value): (N, V)| data_field(abridged(name.as_ref(), NAME_MAX), abridged(value.as_ref(), length));
+    pairs.take(FIELDS_MAX).map(field).collect()
 }
 
 impl Render for Host {
@@ -63,10 +61,8 @@ impl Render for Host {
         };
         let shown = &server.shown;
         if let Some(replica) = Self::replica(world, id) {
-            return Card {
-                fields: listed(shown.fields.iter().cloned(), CARD_VALUE_MAX),
-                ..figure::card(world, id, replica)
-            };
+            let fields = listed(shown.fields.iter().cloned(), CARD_VALUE_MAX);
+            return Card { fields, ..figure::card(world, id, replica) };
         }
         let emphasis = if shown.has_role("leader") {
             Emphasis::Strong
@@ -78,10 +74,8 @@ impl Render for Host {
         let card = plain_card(world, id, "program.role.node", emphasis);
         // A small card has no fields, so the first one takes the place of a missing role.
         let mut fields = shown.fields.iter().cloned();
-        let role = shown
-            .role
-            .clone()
-            .or_else(|| fields.next().map(|(name, value)| abridged(&format!("{name} = {value}"), NAME_MAX)));
+        let first_field = || fields.next().map(|(name, value)| abridged(&format!("{name} = {value}"), NAME_MAX));
+        let role = shown.role.clone().or_else(first_field);
         Card {
             role: role.map_or(card.role, Text::plain),
             badge: shown.term.map_or(card.badge, |term| TERM.of(term.into())),

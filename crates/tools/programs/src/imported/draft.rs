@@ -138,10 +138,7 @@ impl Draft {
     fn add_unmentioned_members(&mut self, count: u16, is_zero_based: bool) {
         let numbers = if is_zero_based { 0..count } else { 1..count + 1 };
         for (index, expected_number) in numbers.enumerate() {
-            let is_gap = match self.nodes.get(index) {
-                Some(node) => node.number().is_some_and(|number| number > expected_number),
-                None => true,
-            };
+            let is_gap = self.nodes.get(index).is_none_or(|node| node.number() > Some(expected_number));
             if is_gap && self.nodes.len() < count.into() {
                 self.nodes.insert(index, Node::default());
             }

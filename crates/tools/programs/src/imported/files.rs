@@ -135,11 +135,8 @@ pub(super) fn remove_copies(files: &mut Vec<LogFile>) {
 
 impl Place {
     fn quote(self, files: &[LogFile], number: u32, text: &str) -> SourceLine {
-        SourceLine {
-            file: files[self.file as usize].name.clone(),
-            number,
-            text: restore_invalid(abridged(text.trim_end(), SHOWN_MAX)),
-        }
+        let text = restore_invalid(abridged(text.trim_end(), SHOWN_MAX));
+        SourceLine { file: files[self.file as usize].name.clone(), number, text }
     }
 
     pub(super) fn line(self, files: &[LogFile]) -> SourceLine {

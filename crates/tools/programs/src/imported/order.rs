@@ -47,6 +47,7 @@ pub(super) struct Slot {
 }
 
 /// The records of a run in order, and what checking them has found.
+#[derive(Default)]
 pub(super) struct Ordered {
     pub(super) slots: Vec<Slot>,
     pub(super) monitor: Monitor,
@@ -77,10 +78,7 @@ impl Ordered {
 
     /// Returns the greatest difference between the corrections of two nodes' clocks.
     pub(super) fn skew(&self) -> Time {
-        match (self.offsets.iter().min(), self.offsets.iter().max()) {
-            (Some(least), Some(most)) => most.abs_diff(*least),
-            _ => 0,
-        }
+        self.offsets.iter().min().zip(self.offsets.iter().max()).map_or(0, |(least, most)| most.abs_diff(*least))
     }
 
     /// Replaces the pause before each slot by the slot's time. Long pauses are cut if the run would otherwise be too
@@ -165,19 +163,13 @@ impl<'a> Merge<'a> {
         // record, the monitor would mistake the learner for a voter.
         monitor.coverage.has_changed_members =
             draft.events().any(|event| event.record.members == Some(Members::OF_LEARNER));
-        let ordered = Ordered {
-            slots: Vec::with_capacity(draft.events().count()),
-            monitor,
-            violation: None,
-            tenures: Vec::new(),
-            first_skew_place: None,
-            offsets,
-            pause_max: None,
-        };
+        let ordered =
+            Ordered { slots: Vec::with_capacity(draft.events().count()), monitor, offsets, ..Ordered::default() };
+        let has_times = draft.events().any(|event| event.time.is_some());
         Self {
             draft,
             elections,
-            has_times: draft.events().any(|event| event.time.is_some()),
+            has_times,
             positions: vec![0; nodes.into()],
             clocks: vec![None; nodes.into()],
             ordered,
@@ -190,10 +182,7 @@ impl<'a> Merge<'a> {
         while let Some((node, event)) = self.next_event() {
             let own_time = self.own_time(node, event);
             let corrected_time = self.corrected_time(node, event);
-            let pause = match (corrected_time, now) {
-                (Some(time), Some(now)) => time.saturating_sub(now),
-                _ => 0,
-            };
+            let pause = corrected_time.zip(now).map_or(0, |(time, now)| time.saturating_sub(now));
             // A negative pause means that the record has an earlier timestamp than its cause, so the node's clock is
             // behind. An indirect event was read from another node's line, and says nothing about this node's clock.
             if pause < -PRINTING_DELAY && !event.is_indirect {

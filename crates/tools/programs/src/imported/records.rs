@@ -123,11 +123,7 @@ impl Incarnation {
         // incarnation becomes the only predecessor, unless the new incarnation has the same `boot`.
         if is_new_test && sequence_number == Some(0) {
             self.predecessors.clear();
-            if let Some(last_boot) = self.boot.take()
-                && Some(last_boot) != boot
-            {
-                self.predecessors.insert(last_boot);
-            }
+            self.predecessors.extend(self.boot.take().filter(|last_boot| Some(*last_boot) != boot));
         }
         let is_same_boot = boot.is_some() && boot == self.boot;
         let is_replaced = boot.is_some_and(|boot| self.predecessors.contains(&boot));
@@ -150,12 +146,7 @@ impl Incarnation {
             Continuity::Next if is_new_test && sequence_number == Some(1) => Continuity::Unordered,
             continuity => continuity,
         };
-        if boot.is_some()
-            && !is_same_boot
-            && let Some(previous_boot) = self.boot
-        {
-            self.predecessors.insert(previous_boot);
-        }
+        self.predecessors.extend(self.boot.filter(|_| boot.is_some() && !is_same_boot));
         self.boot = boot;
         self.sequence_number = sequence_number;
         self.test_number = test_number;
@@ -345,10 +336,8 @@ impl Reader {
     fn end_unmarked_test(&mut self, output: &mut Output) {
         if let Some(index) = output.default_section() {
             for node in &mut self.sections[index].draft.nodes {
-                let ends_with_new_start = node.events.len() > 1
-                    && node.events.last().is_some_and(|last| last.record.continuity == Continuity::Start);
-                if ends_with_new_start {
-                    node.events.pop();
+                if node.events.len() > 1 {
+                    node.events.pop_if(|last| last.record.continuity == Continuity::Start);
                 }
             }
         }
@@ -412,10 +401,7 @@ fn join(mut parts: Vec<Section>) -> Result<Draft, SessionError> {
         whole.doubts.extend(part.doubts);
         // Look up the id that each of the part's nodes has in `whole`. The ids are wrapped in `Some` only because
         // `renumber` expects options.
-        let mut new_ids = Vec::with_capacity(part.nodes.len());
-        for node in &part.nodes {
-            new_ids.push(Some(whole.node(&node.id)?));
-        }
+        let new_ids: Vec<_> = part.nodes.iter().map(|node| whole.node(&node.id).map(Some)).collect::<Result<_, _>>()?;
         for (mut node, id) in part.nodes.into_iter().zip(new_ids.iter().flatten()) {
             renumber(&mut node.events, &new_ids);
             let Some(Event { record, .. }) = node.events.first_mut() else { continue };

@@ -67,11 +67,7 @@ pub(super) fn diagram(names: Names, nodes: &[(ProcessId, &ElectionRoles)]) -> Di
     // `max(1)` keeps the range valid if there are no terms.
     let older_term_columns = 1..last_column.max(1);
     let cards = Block::processes(nodes.iter().map(|(id, _)| *id));
-    Diagram::new(Block::column([
-        cards,
-        Block::message_room(MESSAGE_LINES),
-        table.elastic(older_term_columns).into(),
-        Block::message_room(MESSAGE_LINES),
-    ]))
-    .cards(CardDetail::Heading)
+    let room = || Block::message_room(MESSAGE_LINES);
+    let blocks = [cards, room(), table.elastic(older_term_columns).into(), room()];
+    Diagram::new(Block::column(blocks)).cards(CardDetail::Heading)
 }

@@ -13,52 +13,31 @@ use consistory_session::words::args::{nested, plain};
 pub(crate) enum Change {
     /// The node has restarted. `last` is the last entry of its log after the restart. It is [`Position::EMPTY_LOG`] if
     /// the log is empty, and `None` if the log is unknown.
-    Restarts {
-        term: u32,
-        last: Option<Position>,
-    },
+    Restarts { term: u32, last: Option<Position> },
+    /// The node has lost its connection to this leader.
     LosesLeader(ProcessId),
-    EntersTerm {
-        term: u32,
-    },
-    AsksPreVotes {
-        term: u32,
-    },
-    Campaigns {
-        term: u32,
-    },
-    Votes {
-        term: u32,
-        candidate: ProcessId,
-    },
-    ClearsVote {
-        term: u32,
-        candidate: ProcessId,
-    },
-    Leads {
-        term: u32,
-    },
+    /// The node has moved to a later term.
+    EntersTerm { term: u32 },
+    /// The node has become a pre-candidate.
+    AsksPreVotes { term: u32 },
+    /// The node has become a candidate.
+    Campaigns { term: u32 },
+    /// The node has voted for a candidate.
+    Votes { term: u32, candidate: ProcessId },
+    /// The node no longer has its vote for this candidate.
+    ClearsVote { term: u32, candidate: ProcessId },
+    /// The node has become the leader.
+    Leads { term: u32 },
     /// A leader has entered a later term without an election, and still acts as leader.
-    KeepsLeading {
-        term: u32,
-    },
-    StepsDown {
-        term: u32,
-    },
+    KeepsLeading { term: u32 },
+    /// The node has gone back to being a follower.
+    StepsDown { term: u32 },
     /// The node has added entries to its log, at the indices `first..=last.index`.
-    Stores {
-        first: u32,
-        last: Position,
-        is_leader: bool,
-    },
+    Stores { first: u32, last: Position, is_leader: bool },
     /// The node has deleted this entry and all later entries.
     Deletes(Position),
     /// The node has committed the entries at the indices `first..=last`.
-    Commits {
-        first: u32,
-        last: u32,
-        is_leader: bool,
-    },
+    Commits { first: u32, last: u32, is_leader: bool },
     /// The node has a new snapshot, which ends with this entry.
     Compacts(Position),
 }

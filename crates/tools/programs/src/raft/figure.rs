@@ -129,10 +129,7 @@ pub(crate) fn logs<P: Reporting>(cx: &DiagramContext<'_, P>) -> Logs {
         }
     }
     // Each row has at most one remark.
-    let remarks = |id| match log_end_remark(world, id, shown_end).or_else(|| vote_remark(world, id)) {
-        Some(remark) => vec![remark],
-        None => Vec::new(),
-    };
+    let remarks = |id| Vec::from_iter(log_end_remark(world, id, shown_end).or_else(|| vote_remark(world, id)));
     log_diagram::annotate(&mut logs, |_, log| vote_seats(world, log.id), remarks);
     // An entry is committed once any node has said so, as for the monitor. The latest leader may not know that yet, or
     // a bug may have made it lose the entry. Each side of a partition shows the first boundary of one of its nodes.

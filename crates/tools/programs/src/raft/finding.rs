@@ -40,60 +40,36 @@ pub(super) struct Commit {
 /// of the other node's log. A field named `before` is the term that the node had before.
 #[derive(Clone, Debug)]
 pub(super) enum Defect {
-    SecondLeader {
-        first: ProcessId,
-    },
-    SecondVote {
-        first: ProcessId,
-        second: ProcessId,
-    },
-    LowerTerm {
-        before: u32,
-    },
-    TooFewVotes {
-        voters: Vec<ProcessId>,
-        needed: usize,
-    },
-    VoteForStaleLog {
-        candidate: ProcessId,
-        own: Position,
-        theirs: Position,
-    },
+    /// The node leads a term that another node already leads.
+    SecondLeader { first: ProcessId },
+    /// The node has voted for two candidates in one term.
+    SecondVote { first: ProcessId, second: ProcessId },
+    /// The node's term has decreased without a restart.
+    LowerTerm { before: u32 },
+    /// The node leads, although only a minority can have voted for it.
+    TooFewVotes { voters: Vec<ProcessId>, needed: usize },
+    /// The node has voted for a candidate whose log is less up to date.
+    VoteForStaleLog { candidate: ProcessId, own: Position, theirs: Position },
+    /// The leader has deleted an entry during its term.
     LeaderDeletes(Indexed),
-    /// Two logs have an entry with the same index and term, so they should be equal up to that entry, but they differ.
-    LogsDiffer {
-        other: ProcessId,
-        /// The index and the term that occur in both logs.
-        shared: Position,
-        /// `own` and `theirs` are the entries that differ. Their index is `shared.index` or `shared.index - 1`.
-        own: Indexed,
-        theirs: Indexed,
-    },
-    /// The leader lacks a committed entry.
-    LeaderLacks {
-        commit: Commit,
-        /// A node that stores the entry, and has still voted for the leader.
-        voter: Option<ProcessId>,
-    },
+    /// Two logs both have the entry at `shared`, so they should be equal up to that entry. But `own` and `theirs`
+    /// differ, whose index is `shared.index` or `shared.index - 1`.
+    LogsDiffer { other: ProcessId, shared: Position, own: Indexed, theirs: Indexed },
+    /// The leader lacks a committed entry. `voter` stores the entry, and has still voted for the leader.
+    LeaderLacks { commit: Commit, voter: Option<ProcessId> },
     /// The node has committed `own` at an index at which a different entry was already committed.
-    CommitsAnother {
-        own: Indexed,
-        commit: Commit,
-    },
+    CommitsAnother { own: Indexed, commit: Commit },
     /// The node has committed an entry that only a minority stores.
-    CommitsMinority {
-        entry: Indexed,
-        holders: Vec<ProcessId>,
-        needed: usize,
-    },
+    CommitsMinority { entry: Indexed, holders: Vec<ProcessId>, needed: usize },
+    /// The leader has committed an entry of an earlier term merely because a majority stores it.
     CommitsOldTerm(Indexed),
+    /// The node has deleted a committed entry.
     DeletesCommitted(Commit),
-    LosesTerm {
-        before: u32,
-    },
-    LosesVote {
-        candidate: ProcessId,
-    },
+    /// The node has restarted in a lower term.
+    LosesTerm { before: u32 },
+    /// The node has restarted without its vote.
+    LosesVote { candidate: ProcessId },
+    /// The node has restarted without an entry that it had persisted.
     LosesEntry(Indexed),
     /// A restart has brought back an entry that the node had deleted.
     RestoresEntry(Indexed),
@@ -177,12 +153,10 @@ impl Finding {
                 sentence("reported.defect.few_votes").with("nodes", node_list(voters)).with("needed", plain(needed))
             }
             Defect::VoteForStaleLog { candidate, own, theirs } => {
-                let is_candidate_log_empty = theirs.term == Position::EMPTY_LOG.term;
-                let key =
-                    if is_candidate_log_empty { "reported.defect.empty_log" } else { "reported.defect.stale_log" };
-                with_other(key, candidate)
-                    .with("own", entry_name(&Indexed::from(*own)))
-                    .with("entry", entry_name(&Indexed::from(*theirs)))
+                let is_empty = theirs.term == Position::EMPTY_LOG.term;
+                let key = if is_empty { "reported.defect.empty_log" } else { "reported.defect.stale_log" };
+                let [own, theirs] = [own, theirs].map(|position| entry_name(&Indexed::from(*position)));
+                with_other(key, candidate).with("own", own).with("entry", theirs)
             }
             Defect::LeaderDeletes(entry) => with_entry("reported.defect.leader_deletes", entry),
             Defect::LogsDiffer { other, shared, own, theirs } => {

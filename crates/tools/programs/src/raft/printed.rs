@@ -19,6 +19,8 @@ const INDEX_MAX: u32 = u32::MAX / 2;
 
 /// The name of the field that makes a record invalid.
 pub(crate) type InvalidField = &'static str;
+/// The value of a field that may be absent.
+type Field<T> = Result<Option<T>, InvalidField>;
 
 /// The fields of a record. Each field accepts any JSON value at first. [`Self::record`] validates the values, so that
 /// an error can name the invalid field.
@@ -154,15 +156,12 @@ impl Printed {
             // A snapshot of term 0 is a placeholder for no snapshot.
             snapshot: optional("snapshot", &self.snapshot, position)?.filter(|snapshot| snapshot.term > 0),
             members: learner_members.or(optional("members", &self.members, members)?),
-            vote: match &self.vote {
-                Some(value) => Some(vote(value, find_node).ok_or("vote")?),
-                None => None,
-            },
+            vote: self.vote.as_ref().map(|value| vote(value, find_node).ok_or("vote")).transpose()?,
             ..Record::default()
         })
     }
 
-    fn suffix(&self, source: Source) -> Result<Option<Suffix>, InvalidField> {
+    fn suffix(&self, source: Source) -> Field<Suffix> {
         let read_all = |list: &Value| list.as_array()?.iter().map(|value| entry(value, source)).collect();
         let entries: Option<Vec<RecordedEntry>> = optional("entries", &self.entries, read_all)?;
         let Some(mut from) = optional("from", &self.from, index)? else {
@@ -180,11 +179,7 @@ impl Printed {
 }
 
 /// Reads a field that may be absent. The error is the field's name, if `read` rejects its value.
-fn optional<T>(
-    name: InvalidField,
-    value: &Value,
-    read: impl Fn(&Value) -> Option<T>,
-) -> Result<Option<T>, InvalidField> {
+fn optional<T>(name: InvalidField, value: &Value, read: impl Fn(&Value) -> Option<T>) -> Field<T> {
     if value.is_null() { Ok(None) } else { read(value).map(Some).ok_or(name) }
 }
 

@@ -89,11 +89,8 @@ impl Replica {
         if let Some(log_before_restart) = log_before_restart {
             update.log.removed = self.log.first_lost(&log_before_restart);
             update.log.restored = self.log.first_restored(&log_before_restart);
-            if self.is_reported
-                && let Some(term) = self.state.term
-            {
-                update.changes.push(Change::Restarts { term, last: self.log.last() });
-            }
+            let term = self.state.term.filter(|_| self.is_reported);
+            update.changes.extend(term.map(|term| Change::Restarts { term, last: self.log.last() }));
             // If the node starts as a candidate or a leader, report that role. Do not report `EntersTerm`, because the
             // node has only restored its term. Comparing with a state that has the same term but no role achieves both.
             let without_role = State { term: self.state.term, ..State::default() };
@@ -152,10 +149,7 @@ impl Replica {
         // Some programs number their entries from 0, and others from 1.
         let counts_from_one = self.log.reported(0).is_none();
         let first = if counts_from_one && before.commit_end == 0 { 1 } else { before.commit_end };
-        if first >= self.state.commit_end {
-            return None;
-        }
-        let last = self.state.commit_end - 1;
+        let last = (first..self.state.commit_end).next_back()?;
         Some(Change::Commits { first, last, is_leader })
     }
 

@@ -45,12 +45,8 @@ impl Instance {
     /// Creates an interpreter whose heap and stack have these sizes in native bytes.
     pub(super) fn new(limits: EngineLimits, heap: usize, stack: usize) -> Result<Self, Stop> {
         let failed = |error: rquickjs::Error| Stop { error: error.to_string(), ..Stop::default() };
-        let watch = Rc::new(Watch {
-            limits,
-            work: Cell::new(0),
-            started: Cell::new(Instant::now()),
-            rejected: RefCell::default(),
-        });
+        let started = Cell::new(Instant::now());
+        let watch = Rc::new(Watch { limits, work: Cell::new(0), started, rejected: RefCell::default() });
         let (runtime, polled, tracked) = (Runtime::new().map_err(failed)?, watch.clone(), watch.clone());
         runtime.set_memory_limit(heap);
         runtime.set_max_stack_size(stack);

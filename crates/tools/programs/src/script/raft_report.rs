@@ -34,10 +34,7 @@ pub(crate) enum Origin {
 impl RaftReport {
     /// Parses the record. An unchanged state gives an empty record, and invalid JSON gives `None`.
     pub(crate) fn printed(&self) -> Option<Printed> {
-        match &self.record {
-            Some(json) => serde_json::from_str(json.get()).ok(),
-            None => Some(Printed::default()),
-        }
+        self.record.as_ref().map_or_else(|| Some(Printed::default()), |json| serde_json::from_str(json.get()).ok())
     }
 
     /// Returns the number of the line that registered the handler. Programs often register handlers through a wrapper
@@ -45,10 +42,7 @@ impl RaftReport {
     pub(crate) fn handler_line(&self, script: &Script, message_type: Option<&str>) -> Option<u32> {
         let mentions_message_type = |line: &u32| {
             let Some(index) = (*line as usize).checked_sub(1) else { return false };
-            match (script.source().lines().nth(index), message_type) {
-                (Some(text), Some(name)) => text.contains(name),
-                _ => false,
-            }
+            script.source().lines().nth(index).zip(message_type).is_some_and(|(text, name)| text.contains(name))
         };
         self.lines.iter().copied().find(mentions_message_type).or(self.lines.first().copied())
     }

@@ -2,12 +2,14 @@
 
 use super::plan::{Plan, operation};
 use super::schedule::Driver;
-use super::{Explanation, Failure, Figures, checked, history, judge};
-use crate::contract::Op;
+use super::{Explanation, Failure, Figures, history, judge};
+use crate::contract::{Op, Workload};
 use crate::host::{Config, Host, fault, has_one_leader};
 use crate::options::Options;
 use crate::script::FaultKind;
-use consistory_kernel::{AnyWorld, Edit, Journal, Moment, ProcessId, StepId, Time};
+use consistory_kernel::{AnyWorld, Edit, Journal, Moment, PPM, ProcessId, StepId, Time};
+use consistory_scene::{Text, text};
+use consistory_session::words::args::plain;
 use std::cell::OnceCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -58,7 +60,7 @@ impl Trial {
             self.failure = stage.omission(self.options()).map(Failure::unchecked);
         }
         if self.failure.is_none() {
-            stage.checked = checked::rules(self.options());
+            stage.checked = checked_rules(self.options());
         }
     }
 
@@ -107,12 +109,8 @@ impl Execution {
         {
             self.driver = Some(Driver::new(schedule, &self.config, now));
         }
-        if let Some(driver) = &mut self.driver {
-            let is_over = driver.react(&self.world, &self.journal, &mut self.plan);
-            if is_over {
-                self.driver = None;
-            }
-        }
+        // Drop the driver once its schedule is over.
+        self.driver.take_if(|driver| driver.react(&self.world, &self.journal, &mut self.plan));
         has_stepped
     }
 
@@ -189,4 +187,34 @@ impl Execution {
         let has_stalled = fault(world).is_some_and(|(_, fault)| fault.kind == FaultKind::Machine);
         Trial { config: self.config, executed, has_leader, has_stalled, explanation: Rc::default(), figures, failure }
     }
+}
+
+/// Returns a line for each rule by which the clients' results are checked.
+fn checked_rules(options: &Options) -> Vec<Text> {
+    let mut rules = vec![match options.workload {
+        Workload::Echo => Text::key("program.checked.echo"),
+        Workload::UniqueIds => Text::key("program.checked.unique-ids"),
+        Workload::Broadcast | Workload::GSet => Text::key("program.checked.set"),
+        Workload::GCounter | Workload::PnCounter => Text::key("program.checked.counter"),
+        Workload::LinKv => Text::key("program.checked.lin-kv"),
+        Workload::Kafka => Text::key("program.checked.kafka"),
+        Workload::TxnRwRegister | Workload::TxnListAppend => {
+            let models: Vec<&str> = options.models.iter().map(|model| model.id()).collect();
+            text!("program.checked.transactions", models = plain(models.join(", ")))
+        }
+    }];
+    if options.workload == Workload::Kafka && options.checks_listed_offsets() {
+        rules.push(Text::key("program.checked.offsets"));
+    }
+    if options.workload.is_transactional() && options.has_final_reads {
+        rules.push(Text::key("program.checked.replicas"));
+    }
+    if options.checks_progress() {
+        rules.push(Text::key("program.checked.progress"));
+    }
+    if let Some(goal @ 1..) = options.availability {
+        let percent = format!("{}%", 100 * goal / u64::from(PPM));
+        rules.push(text!("program.checked.availability", goal = plain(percent)));
+    }
+    rules.into_iter().map(|rule| text!("program.checked", rule)).collect()
 }

@@ -6,8 +6,7 @@ use super::unserved::unserved;
 use crate::challenge::Challenge;
 use crate::contract::{Op, Workload};
 use crate::host::{Host, Lags};
-use crate::options::Options;
-use crate::options::SECOND;
+use crate::options::{Options, SECOND};
 use crate::raft::Coverage;
 use consistory_checks::Value;
 use consistory_kernel::{Edit, MS, Moment, Time, World};
@@ -93,8 +92,7 @@ impl Figures {
             excused: excused.map(|request_type| (request_type.first.op.name(), 1)).collect(),
             runs: 1,
             raft: world.monitor().raft.monitor.coverage,
-            given_up: 0,
-            checked: Vec::new(),
+            ..Self::default()
         }
     }
 

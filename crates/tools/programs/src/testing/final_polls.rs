@@ -71,11 +71,6 @@ fn keys_behind(calls: &[Call]) -> Vec<u32> {
             _ => {}
         }
     }
-    let mut keys = Vec::new();
-    for (key, highest_acknowledged) in &acknowledged {
-        if polled.get(key).is_none_or(|highest_polled| highest_polled < highest_acknowledged) {
-            keys.push(*key);
-        }
-    }
-    keys
+    // `None` is less than any offset.
+    acknowledged.into_iter().filter(|(key, highest)| polled.get(key) < Some(highest)).map(|(key, _)| key).collect()
 }

@@ -77,15 +77,8 @@ pub(super) fn calls<'a>(
         match stage {
             OperationStage::Invoked(op) => {
                 open.insert(client, calls.len());
-                calls.push(Call {
-                    client,
-                    op: op.get::<Op>().clone(),
-                    invoked_at: time,
-                    step,
-                    serial,
-                    position,
-                    end: None,
-                });
+                let op = op.get::<Op>().clone();
+                calls.push(Call { client, op, invoked_at: time, step, serial, position, end: None });
             }
             OperationStage::Ended(outcome) => {
                 let from = record(step).map_or(client, |record| record.peer);

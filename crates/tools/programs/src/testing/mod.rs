@@ -1,6 +1,5 @@
 //! Generates requests and faults, executes them, judges the result and shrinks a failure.
 
-mod checked;
 mod execution;
 mod explanation;
 mod figures;

@@ -41,12 +41,8 @@ impl Trial {
         let mut outages = outages(&self.config, &self.executed.edits);
         outages.retain(|outage| outage.overlaps(period));
         let omitted = outages.len().saturating_sub(LISTED_MAX);
-        let mut lines = Vec::new();
-        if omitted > 0 {
-            lines.push(text!("program.fault.omitted", count = omitted));
-        }
-        lines.extend(outages.into_iter().skip(omitted).map(Outage::describe));
-        lines
+        let omission = (omitted > 0).then(|| text!("program.fault.omitted", count = omitted));
+        omission.into_iter().chain(outages.into_iter().skip(omitted).map(Outage::describe)).collect()
     }
 }
 
@@ -85,10 +81,7 @@ impl Outage<'_> {
     }
 
     fn describe(self) -> Text {
-        let text = match self.end {
-            Some(end) => text!("program.fault", end = rounded(end)),
-            None => Text::key("program.fault.open"),
-        };
+        let text = self.end.map_or(Text::key("program.fault.open"), |end| text!("program.fault", end = rounded(end)));
         text.with("start", rounded(self.start)).with("fault", nested(self.text))
     }
 }
@@ -106,9 +99,7 @@ fn outage_text(config: &Config, edit: &Edit) -> Option<Text> {
         Edit::Partition(groups) => {
             text!("program.fault.partition", groups = plain(groups.iter().map(side).collect::<Vec<_>>().join(" ")))
         }
-        Edit::Cut(from, to) => {
-            text!("program.fault.cut", from = plain(name(from)), to = plain(name(to)))
-        }
+        Edit::Cut(from, to) => text!("program.fault.cut", from = plain(name(from)), to = plain(name(to))),
         Edit::Crash(node, _) => text!("program.fault.down", node = plain(name(node))),
         _ => return None,
     })

@@ -15,6 +15,7 @@ const SHRINKING_EVENTS: u64 = 120_000;
 const START_EVENTS: u64 = 50;
 
 /// A test of a script. Its result does not depend on how the work is sliced.
+#[derive(Default)]
 pub struct Test {
     runs: Vec<StagedRun>,
     passed: usize,
@@ -46,17 +47,7 @@ impl Test {
         let runs = stages.flat_map(|(stage, options)| {
             options.runs().map(move |run| StagedRun { stage, config: Config::of_script(script, run) })
         });
-        let mut test = Self {
-            runs: runs.collect(),
-            passed: 0,
-            figures: Vec::new(),
-            execution: None,
-            failed: None,
-            original_edits: 0,
-            has_elected: false,
-            shrinker: None,
-            events_left: SHRINKING_EVENTS,
-        };
+        let mut test = Self { runs: runs.collect(), events_left: SHRINKING_EVENTS, ..Self::default() };
         test.execution = test.next_seed();
         test
     }

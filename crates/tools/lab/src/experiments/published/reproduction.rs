@@ -79,12 +79,7 @@ impl Experiment for Reproduction {
         let outcome = run_seed(scenario, &Overrides::default(), run.seed.into(), &self.publication.metrics())?;
         let measures = self.publication.measures.iter().enumerate();
         let values = measures.flat_map(|(index, measure)| measure.statistic.fraction(&outcome.sample, index)).collect();
-        Ok(Some(RunOutcome {
-            values,
-            is_halted: outcome.halt.is_some(),
-            memory: outcome.memory,
-            ..RunOutcome::default()
-        }))
+        Ok(Some(RunOutcome::of_seed(&outcome, values)))
     }
 
     fn add(&mut self, run: RunId, outcome: RunOutcome) -> Result<(), SessionError> {
@@ -93,9 +88,7 @@ impl Experiment for Reproduction {
         } else {
             for (count, fraction) in self.undefined.iter_mut().zip(outcome.values.chunks(2)) {
                 let denominator = fraction[1];
-                if denominator == 0.0 {
-                    *count += 1;
-                }
+                *count += usize::from(denominator == 0.0);
             }
             self.sums[run.point as usize].iter_mut().zip(outcome.values).for_each(|(sum, value)| *sum += value);
         }
@@ -132,17 +125,15 @@ impl Experiment for Reproduction {
             }
         }
         let [published, measured] = kinds;
-        let mut figure = Figure {
-            x: Axis::numbers(word(measures[shown].name)),
-            y: Axis::categories(word(varied), names),
-            series: vec![
-                Series::new(Style::Bars, 1, published_bars).named(published),
-                Series::new(Style::Bars, 0, measured_bars).named(measured),
-            ],
-        };
+        let mut series = vec![
+            Series::new(Style::Bars, 1, published_bars).named(published),
+            Series::new(Style::Bars, 0, measured_bars).named(measured),
+        ];
         let notes = [tally("lab.undefined", self.undefined[shown]), tally("lab.halted", self.halted)];
         let sentences: Vec<String> = notes.iter().flatten().map(translate).collect();
-        figure.series.extend(sentences.iter().cloned().map(Series::note));
+        series.extend(sentences.iter().cloned().map(Series::note));
+        let figure =
+            Figure { x: Axis::numbers(word(measures[shown].name)), y: Axis::categories(word(varied), names), series };
         Report { sentences, figure: Some(figure), tables: vec![table], ..Report::default() }
     }
 
@@ -158,13 +149,8 @@ impl Experiment for Reproduction {
         let Measure { name, metric: id, .. } =
             measures[if let Reason::Measure(index) = pick.reason { index } else { 0 }];
         let metric = quantities(run).into_iter().map(|(metric, _)| metric).find(|metric| metric.id == id);
-        let reason = text!(
-            "lab.why.published",
-            seed = plain(pick.run.seed),
-            runs = Arg::Number((*seeds).into()),
-            varied = Arg::Word(varied),
-            row = plain(&row.name)
-        );
+        let (seed, runs) = (plain(pick.run.seed), Arg::Number((*seeds).into()));
+        let reason = text!("lab.why.published", seed, runs, varied = Arg::Word(varied), row = plain(&row.name));
         let ending = measurement(run, &metric.unwrap_or_else(|| Choice::new(id, Text::key(name))), 0);
         Explanation { title: Text::key(title), reason, varied: Vec::new(), opens_at: Moment::after(0), ending }
             .attach(run, translate);

@@ -19,13 +19,9 @@ pub(super) fn counterexample(run: &mut LiveRun, attempt: u32) -> Option<Explanat
         _ => "lab.why.counterexample-rules",
     };
     let ending = Ending::at_violation(run, &violation);
-    Some(Explanation {
-        title: text!("lab.why.counterexample-title", name = name.clone()),
-        reason: text!(key, name, attempt = Arg::Number(attempt.into())),
-        varied: Vec::new(),
-        opens_at: ending.just_before(),
-        ending,
-    })
+    let title = text!("lab.why.counterexample-title", name = name.clone());
+    let reason = text!(key, name, attempt = Arg::Number(attempt.into()));
+    Some(Explanation { title, reason, varied: Vec::new(), opens_at: ending.just_before(), ending })
 }
 
 /// Explains a run that ends where it meets its goals.
@@ -33,13 +29,9 @@ pub(super) fn example(run: &mut LiveRun, goals: &[String], attempt: u32) -> Opti
     let goal_names = list(goals.iter().map(|goal| goal_name(run, goal)))?;
     let name = nested(goal_names);
     let ending = goal_ending(run, goals, text!("lab.why.goal-met", name = name.clone()));
-    Some(Explanation {
-        title: text!("lab.why.goal-title", name = name.clone()),
-        reason: text!("lab.why.goal", name, attempt = Arg::Number(attempt.into())),
-        varied: Vec::new(),
-        opens_at: ending.just_before(),
-        ending,
-    })
+    let title = text!("lab.why.goal-title", name = name.clone());
+    let reason = text!("lab.why.goal", name, attempt = Arg::Number(attempt.into()));
+    Some(Explanation { title, reason, varied: Vec::new(), opens_at: ending.just_before(), ending })
 }
 
 /// Describes how a run ends. `goals_met` is the sentence which says that the goals are met.

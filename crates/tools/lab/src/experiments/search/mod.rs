@@ -87,20 +87,13 @@ impl Search {
         }
         options.extend(is_from_start.then(|| ("at", duration_text(0))));
         options.extend(bounds.faults.map(|faults| ("faults", faults.to_string())));
-        options.extend([
-            ("within", duration_text(bounds.within)),
-            ("seed", first_seed.to_string()),
-            ("runs", runs_max.to_string()),
-        ]);
+        options.push(("within", duration_text(bounds.within)));
+        options.extend([("seed", first_seed.to_string()), ("runs", runs_max.to_string())]);
         let command = command("counterexample --from", origin, &options);
         let goals = goal.expectations(run.timeline().world());
         let search = crate::Search::Goal(Box::new(GoalSearch::new(run.setup(), run.timeline(), goal, bounds)));
-        Ok(Self::new(
-            search,
-            Some(GoalDescription { goals, start, within: bounds.within, command }),
-            first_seed,
-            runs_max,
-        ))
+        let description = GoalDescription { goals, start, within: bounds.within, command };
+        Ok(Self::new(search, Some(description), first_seed, runs_max))
     }
 
     /// Tries a seed. Returns the run to shrink, or else the outcome.

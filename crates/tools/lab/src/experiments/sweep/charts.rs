@@ -172,10 +172,8 @@ impl Charts<'_> {
     /// Returns their values at a point.
     fn label(&self, point: usize) -> String {
         let values = self.sweep.names.iter().zip(self.position(point)).map(|((_, values), index)| &values[index]);
-        values
-            .map(self.translate)
-            .reduce(|one, other| format!("{one} · {other}"))
-            .unwrap_or_else(|| self.word("lab.all-runs"))
+        let label = values.map(self.translate).reduce(|one, other| format!("{one} · {other}"));
+        label.unwrap_or_else(|| self.word("lab.all-runs"))
     }
 
     /// Describes a value at a point.
@@ -225,9 +223,8 @@ impl Charts<'_> {
             let totals = &self.sweep.points[point];
             let missing = has_missing.then(|| Cell::opening(totals.first_missing, totals.missing().to_string()));
             let counts = [self.label(point), totals.runs.to_string(), samples.len().to_string()];
-            let ranks = percentiles
-                .iter()
-                .map(|(percent, _)| samples.percentile(*percent).map(|(value, run)| (rounded(value), run)));
+            let ranks = percentiles.iter().map(|(percent, _)| samples.percentile(*percent));
+            let ranks = ranks.map(|rank| rank.map(|(value, run)| (rounded(value), run)));
             let values = [self.mean(samples).map(|(_, text, run)| (text, run))].into_iter().chain(ranks);
             counts.map(Cell::plain).into_iter().chain(values.map(cell)).chain(missing).collect()
         };
@@ -306,9 +303,8 @@ impl Charts<'_> {
             };
             series.push(Series::new(Style::Line, line, marks(median)).named(name.clone()));
             // The outer bands of several lines would hide each other.
-            for (low, high, opacity) in
-                [(p10, p90, 0.22), (p1, p99, 0.1)].into_iter().take(if lines.len() == 1 { 2 } else { 1 })
-            {
+            let band_count = if lines.len() == 1 { 2 } else { 1 };
+            for (low, high, opacity) in [(p10, p90, 0.22), (p1, p99, 0.1)].into_iter().take(band_count) {
                 let outline = marks(low).into_iter().chain(marks(high).into_iter().rev()).collect();
                 let name = text!("lab.band", low = plain(low.0), high = plain(high.0));
                 let name = if line == 0 { (self.translate)(&name) } else { String::new() };
@@ -325,10 +321,8 @@ impl Charts<'_> {
             steps.dedup_by_key(|(value, _)| value.to_bits());
             let marks = steps.iter().filter_map(|(value, run)| {
                 let (share, _) = samples.share(f64::MIN..value.next_up())?;
-                Some(
-                    Mark::point(*value, share)
-                        .opening(Some(*run), self.text(point, &format!("≤ {}", rounded(*value)), &percent(share))),
-                )
+                let text = self.text(point, &format!("≤ {}", rounded(*value)), &percent(share));
+                Some(Mark::point(*value, share).opening(Some(*run), text))
             });
             steps.first().map(|(value, _)| Mark::point(*value, 0.0)).into_iter().chain(marks).collect()
         })
@@ -358,24 +352,18 @@ impl Charts<'_> {
     fn histogram(&self, tables: &mut Vec<Table>) -> Figure {
         let bins = self.bins();
         let row = |(range, name): &(Range<f64>, String)| {
-            let shares = self
-                .points()
-                .map(|(_, samples)| samples.share(range.clone()).map(|(share, run)| (percent(share), run)));
-            [Cell::plain(name)].into_iter().chain(shares.map(cell)).collect()
+            let shares = self.points().map(|(_, samples)| samples.share(range.clone()));
+            let cells = shares.map(|share| cell(share.map(|(share, run)| (percent(share), run))));
+            [Cell::plain(name)].into_iter().chain(cells).collect()
         };
         let head = [self.metric()].into_iter().chain(self.points().map(|(point, _)| self.label(point))).collect();
         tables.push(Table { caption: self.word("lab.in-bin"), head, rows: bins.iter().map(row).collect() });
         self.distribution("lab.in-bin", Style::Bars, |point, samples| {
             let mark = |(range, name): &(Range<f64>, String)| {
                 let (share, run) = samples.share(range.clone())?;
-                let x = |edge| {
-                    range.start
-                        + (range.end - range.start) * (0.05 + 0.9 * float(edge) / float(self.sweep.points.len()))
-                };
-                Some(
-                    Mark::area([x(point), x(point + 1)], [0.0, share])
-                        .opening(Some(run), self.text(point, name, &percent(share))),
-                )
+                let part = |edge| 0.05 + 0.9 * float(edge) / float(self.sweep.points.len());
+                let x = [point, point + 1].map(|edge| range.start + (range.end - range.start) * part(edge));
+                Some(Mark::area(x, [0.0, share]).opening(Some(run), self.text(point, name, &percent(share))))
             };
             bins.iter().filter_map(mark).collect()
         })

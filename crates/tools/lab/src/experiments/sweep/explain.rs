@@ -32,14 +32,10 @@ impl Sweep {
             None if self.is_indicator() && value.is_some() => Ending::at_end(run).and(Text::key("lab.why.absent")),
             None => measurement(run, &self.metric, pick.position),
         };
-        let explanation = Explanation {
-            title: text!("lab.why.sweep-title", seed = plain(pick.run.seed)),
-            reason: self.reason(point, pick.reason, value),
-            varied: self.grid.axes().iter().map(Axis::name).collect(),
-            opens_at,
-            ending,
-        };
-        explanation.attach(run, translate);
+        let title = text!("lab.why.sweep-title", seed = plain(pick.run.seed));
+        let varied = self.grid.axes().iter().map(Axis::name).collect();
+        Explanation { title, reason: self.reason(point, pick.reason, value), varied, opens_at, ending }
+            .attach(run, translate);
         Ok(opened)
     }
 

@@ -53,6 +53,7 @@ pub(crate) struct Sweep {
 }
 
 /// A combination of parameters, and its results.
+#[derive(Default)]
 struct Point {
     overrides: Overrides,
     samples: Samples,
@@ -94,14 +95,7 @@ impl Sweep {
         let known: Vec<_> = quantities.chain(indicators).collect();
         let (indicator, metric) = choose(address.get("metric"), &known, |(_, metric)| &metric.id)?.clone();
         let names = grid.axes().iter().map(|axis| names(axis, &start.parameters())).collect();
-        let point = |(index, overrides)| Point {
-            overrides,
-            samples: Samples::new(index),
-            runs: 0,
-            undefined: 0,
-            halted: Vec::new(),
-            first_missing: None,
-        };
+        let point = |(index, overrides)| Point { overrides, samples: Samples::new(index), ..Point::default() };
         let points = (0..).zip(points).map(point).collect();
         Ok(Self {
             run,
@@ -197,22 +191,10 @@ impl Experiment for Sweep {
         let outcome = run_seed(source(&self.run), overrides, run.seed.into(), metrics).map_err(|error| {
             let settings = overrides.settings.iter().map(|(name, value)| format!("{name}={value}"));
             let settings = settings.chain([format!("seed={}", run.seed)]).collect::<Vec<_>>().join(" ");
-            SessionError::new(
-                ErrorMessage::ImpossiblePoint
-                    .text()
-                    .with("settings", plain(settings))
-                    .with("problem", nested(error.text)),
-            )
+            let text = ErrorMessage::ImpossiblePoint.text().with("settings", plain(settings));
+            SessionError::new(text.with("problem", nested(error.text)))
         })?;
-        let is_halted = outcome.halt.is_some();
-        let has_skipped = outcome.skipped_actions > 0;
-        Ok(Some(RunOutcome {
-            values: outcome.sample.values.concat(),
-            is_halted,
-            has_skipped,
-            memory: outcome.memory,
-            found: None,
-        }))
+        Ok(Some(RunOutcome::of_seed(&outcome, outcome.sample.values.concat())))
     }
 
     fn add(&mut self, run: RunId, outcome: RunOutcome) -> Result<(), SessionError> {
@@ -319,11 +301,8 @@ pub(crate) fn without_cursor(run: &str) -> String {
 
 /// Returns an amount, or the error `message` if it is over its limit.
 fn within(message: ErrorMessage, amount: u64, max: u32) -> Result<u32, SessionError> {
-    u32::try_from(amount).ok().filter(|amount| *amount <= max).ok_or_else(|| {
-        SessionError::new(
-            message.text().with("count", Arg::Number(amount.cast_signed())).with("max", Arg::Number(max.into())),
-        )
-    })
+    let text = || message.text().with("count", Arg::Number(amount.cast_signed())).with("max", Arg::Number(max.into()));
+    u32::try_from(amount).ok().filter(|amount| *amount <= max).ok_or_else(|| SessionError::new(text()))
 }
 
 fn names(axis: &Axis, parameters: &[ParameterInfo]) -> (Text, Vec<Text>) {
@@ -339,10 +318,8 @@ fn names(axis: &Axis, parameters: &[ParameterInfo]) -> (Text, Vec<Text>) {
         _ => &[],
     };
     let name = |value: &String| {
-        choices
-            .iter()
-            .find(|choice| choice.name == value)
-            .map_or_else(|| Text::plain(value), |choice| Text::key(choice.label))
+        let choice = choices.iter().find(|choice| choice.name == value);
+        choice.map_or_else(|| Text::plain(value), |choice| Text::key(choice.label))
     };
     let label = parameter.map_or_else(|| Text::plain(axis.name()), |parameter| parameter.label.clone());
     (label, axis.values().iter().map(name).collect())

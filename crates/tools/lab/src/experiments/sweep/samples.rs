@@ -17,6 +17,7 @@ pub(super) struct Sample {
 }
 
 /// The statistics require a call of [`Samples::sort`] after the last addition.
+#[derive(Default)]
 pub(super) struct Samples {
     point: u32,
     list: Vec<Sample>,

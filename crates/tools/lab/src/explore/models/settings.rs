@@ -2,7 +2,7 @@
 
 use super::super::{Exploration, Progress};
 use consistory_kernel::ParameterKind;
-use consistory_protocol_api::parameter::{Description, Domain};
+use consistory_protocol_api::parameter::Domain;
 use core::fmt;
 
 /// Explores a model with the given settings. The other arguments are those of [`explore`](super::super::explore()).
@@ -63,16 +63,6 @@ pub enum SettingError {
     Choice(&'static [&'static str]),
 }
 
-impl From<Parameter> for Description {
-    fn from(parameter: Parameter) -> Self {
-        let domain = match parameter.values {
-            Values::Number { min, max, .. } => Domain::Setting(ParameterKind::Number(min, max)),
-            Values::Choice(words) => Domain::Words(words),
-        };
-        Self::fixed(parameter.name, domain)
-    }
-}
-
 impl ModelInfo {
     /// Returns the default settings.
     pub fn defaults(&self) -> Settings {
@@ -101,11 +91,13 @@ impl Settings {
         let index = found
             .ok_or_else(|| SettingError::Unknown(self.parameters.iter().map(|parameter| parameter.name).collect()))?;
         let parameter = self.parameters[index];
-        let number = Description::from(parameter).domain.parse(value).ok().and_then(|value| value.number());
-        self.values[index] = number.ok_or(match parameter.values {
-            Values::Number { min, max, .. } => SettingError::Number(min, max),
-            Values::Choice(words) => SettingError::Choice(words),
-        })?;
+        let (domain, error) = match parameter.values {
+            Values::Number { min, max, .. } => {
+                (Domain::Setting(ParameterKind::Number(min, max)), SettingError::Number(min, max))
+            }
+            Values::Choice(words) => (Domain::Words(words), SettingError::Choice(words)),
+        };
+        self.values[index] = domain.parse(value).ok().and_then(|value| value.number()).ok_or(error)?;
         Ok(())
     }
 

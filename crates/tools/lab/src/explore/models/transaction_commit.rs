@@ -10,15 +10,15 @@ use super::{ModelInfo, Parameter, SYMMETRY, Settings, Values, function};
 /// The maximum number of resource managers.
 pub(crate) const RESOURCE_MANAGERS_MAX: u32 = 12;
 
+pub(super) const RESOURCE_MANAGERS: Parameter =
+    Parameter { name: "resource_managers", values: Values::Number { min: 1, max: RESOURCE_MANAGERS_MAX, default: 3 } };
+
 /// This model's registry entry.
 pub(crate) static INFO: ModelInfo = ModelInfo {
     id: "transaction-commit",
     title: "Transaction commit (abstract specification of atomic commit)",
     parameters: &[
-        Parameter {
-            name: "resource_managers",
-            values: Values::Number { min: 1, max: RESOURCE_MANAGERS_MAX, default: 3 },
-        },
+        RESOURCE_MANAGERS,
         SYMMETRY,
         Parameter { name: "mutant", values: Values::Choice(&["none", "commit-alone"]) },
     ],
@@ -28,13 +28,13 @@ pub(crate) static INFO: ModelInfo = ModelInfo {
 /// The mutants, in the order of the `mutant` parameter's options.
 const MUTANTS: [Option<Mutant>; 2] = [None, Some(Mutant::CommitAlone)];
 
-const PROPERTIES: [Property; 3] = [
+pub(super) const PROPERTIES: [Property; 3] = [
     Property { id: "consistent", kind: Kind::Always },
     Property { id: "all-committed", kind: Kind::Reachable },
     Property { id: "all-aborted", kind: Kind::Reachable },
 ];
-const CONSISTENT: usize = 0;
-const ALL_COMMITTED: usize = 1;
+pub(super) const CONSISTENT: usize = 0;
+pub(super) const ALL_COMMITTED: usize = 1;
 
 /// Each resource manager's state takes two bits. The first one's are lowest.
 const WORKING: u32 = 0;
@@ -42,6 +42,7 @@ const PREPARED: u32 = 1;
 const COMMITTED: u32 = 2;
 const ABORTED: u32 = 3;
 const STATE: u32 = 3;
+pub(super) const STATE_NAMES: [&str; 4] = ["working", "prepared", "committed", "aborted"];
 
 /// The `TCommit` specification for a given number of resource managers.
 #[derive(Clone, Copy, Debug)]
@@ -158,12 +159,7 @@ impl Space for TransactionCommit {
     }
 
     fn text(&self, state: &State) -> String {
-        let rm_state = |manager: u32| match (state.0 >> (2 * manager)) & STATE {
-            WORKING => "working",
-            PREPARED => "prepared",
-            COMMITTED => "committed",
-            _ => "aborted",
-        };
+        let rm_state = |manager: u32| STATE_NAMES[((state.0 >> (2 * manager)) & STATE) as usize];
         let managers = (0..self.resource_managers).map(|manager| (name(manager), rm_state(manager).to_owned()));
         format!("rmState = {}", function(managers))
     }
@@ -177,7 +173,7 @@ impl Space for TransactionCommit {
     }
 }
 
-fn name(manager: u32) -> String {
+pub(super) fn name(manager: u32) -> String {
     format!("rm{}", manager + 1)
 }
 

@@ -5,21 +5,18 @@
 //! managers are 288 distinct states, 1,146 generated, depth 11. The specification itself reports 50,816 distinct states
 //! for six.
 
-use super::super::{Exploration, Kind, Progress, Property, Space, explore, fingerprint};
+use super::super::{Exploration, Progress, Property, Space, explore, fingerprint};
+use super::transaction_commit::{
+    ALL_COMMITTED, CONSISTENT, PROPERTIES, RESOURCE_MANAGERS, RESOURCE_MANAGERS_MAX, STATE_NAMES, name,
+};
 use super::{ModelInfo, Parameter, SYMMETRY, Settings, Values, function, set};
-
-/// The maximum number of resource managers.
-pub(crate) const RESOURCE_MANAGERS_MAX: u32 = 12;
 
 /// This model's registry entry.
 pub(crate) static INFO: ModelInfo = ModelInfo {
     id: "two-phase",
     title: "Two-phase commit",
     parameters: &[
-        Parameter {
-            name: "resource_managers",
-            values: Values::Number { min: 1, max: RESOURCE_MANAGERS_MAX, default: 3 },
-        },
+        RESOURCE_MANAGERS,
         SYMMETRY,
         Parameter { name: "mutant", values: Values::Choice(&["none", "commit-after-one"]) },
     ],
@@ -28,14 +25,6 @@ pub(crate) static INFO: ModelInfo = ModelInfo {
 
 /// The mutants, in the order of the `mutant` parameter's options.
 const MUTANTS: [Option<Mutant>; 2] = [None, Some(Mutant::CommitAfterOne)];
-
-const PROPERTIES: [Property; 3] = [
-    Property { id: "consistent", kind: Kind::Always },
-    Property { id: "all-committed", kind: Kind::Reachable },
-    Property { id: "all-aborted", kind: Kind::Reachable },
-];
-const CONSISTENT: usize = 0;
-const ALL_COMMITTED: usize = 1;
 
 /// Each resource manager takes four bits, the first one lowest: two for its state, one for whether its `Prepared`
 /// message was sent, and one for whether it is in `tmPrepared`.
@@ -203,12 +192,7 @@ impl Space for TwoPhase {
 
     fn text(&self, state: &State) -> String {
         let bits = |manager: u32| state.0 >> (WIDTH * manager);
-        let rm_state = |manager: u32| match bits(manager) & STATE {
-            WORKING => "working",
-            PREPARED => "prepared",
-            COMMITTED => "committed",
-            _ => "aborted",
-        };
+        let rm_state = |manager: u32| STATE_NAMES[(bits(manager) & STATE) as usize];
         let decision = match state.0 & TM_STATE {
             TM_INIT => "init",
             TM_COMMITTED => "committed",
@@ -239,10 +223,6 @@ impl Space for TwoPhase {
             Label::ReceiveAbort(manager) => format!("RMRcvAbortMsg({})", name(*manager)),
         }
     }
-}
-
-fn name(manager: u32) -> String {
-    format!("rm{}", manager + 1)
 }
 
 fn run(settings: &Settings, max_states: u32, should_continue: &mut dyn FnMut(Progress) -> bool) -> Exploration {

@@ -48,12 +48,10 @@ pub(super) fn sort(
             });
             // A new cluster starts in term 0, and a restored one in term 1.
             let rollback = start.filter(|start| index > 0 && start.says.term > Some(1));
+            let doubt = rollback.map(|start| Doubt::at(start.place, Text::key("imported.doubt.rollback")));
             let life = Cluster {
                 id: lines.iter().find_map(|line| line.says.cluster),
-                doubts: rollback
-                    .map(|start| Doubt::at(start.place, Text::key("imported.doubt.rollback")))
-                    .into_iter()
-                    .collect(),
+                doubts: Vec::from_iter(doubt),
                 note: (index > 0 || is_restored).then(|| Text::key("imported.note.restored")),
                 members: BTreeMap::from([(member, lines)]),
             };

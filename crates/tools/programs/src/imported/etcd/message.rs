@@ -12,45 +12,41 @@ pub(super) type Id = u64;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Message {
     /// The member knows its peers from the start only if it has a snapshot.
-    Starts {
-        has_snapshot: bool,
-    },
+    Starts { has_snapshot: bool },
+    /// The member takes this role.
     Becomes(Role),
+    /// The member asks a peer for its vote.
     Asks(Round, Id),
+    /// The member grants its vote to a candidate.
     Votes(Id),
+    /// The member does not grant its vote to a candidate.
     Refuses(Round, Id, Reason),
-    GetsResponse {
-        round: Round,
-        voter: Id,
-        is_granted: bool,
-    },
-    Follows {
-        leader: Id,
-        previous: Option<Id>,
-    },
+    /// A peer has responded to the member's request for a vote.
+    GetsResponse { round: Round, voter: Id, is_granted: bool },
+    /// The member has learnt of a leader, which may be the member itself.
+    Follows { leader: Id, previous: Option<Id> },
     /// The member has no leader. The id is that of the leader that it has just lost.
     HasNoLeader(Option<Id>),
-    SeesTerm {
-        peer: Id,
-        higher: u32,
-    },
+    /// A message from a peer has a higher term than the member's.
+    SeesTerm { peer: Id, higher: u32 },
     /// The member steps down, because it has not heard from a majority.
     LacksQuorum,
     /// The member begins to transfer its leadership.
     HandsOver(Id),
     /// The member's leader has told it to start an election at once.
     TakesOver,
+    /// The member has lost its connection to a peer.
     Disconnects(Id),
+    /// The member has a connection to a peer.
     Connects(Id),
+    /// A signal has told the member to shut down.
     Stops,
+    /// The name under which the member has published itself.
     Name(String),
     /// The line tells nothing but the id of the member's cluster.
     Belongs,
     /// The member's election timeout, its heartbeat interval, or both.
-    Timing {
-        election: Option<Time>,
-        heartbeat: Option<Time>,
-    },
+    Timing { election: Option<Time>, heartbeat: Option<Time> },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

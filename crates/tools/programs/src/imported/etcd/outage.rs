@@ -76,11 +76,8 @@ impl Campaigns {
         let mut text = node_text(start, node).with("count", count(series.count)).with("terms", series.terms());
         text = followed_by(text, Text::key(result));
         let silent = &(&asked - &granting) - &rejecting;
-        for (key, peers) in [
-            ("imported.campaign.granted", granting),
-            ("imported.campaign.rejected", rejecting),
-            ("imported.campaign.silent", silent),
-        ] {
+        let keys = ["imported.campaign.granted", "imported.campaign.rejected", "imported.campaign.silent"];
+        for (key, peers) in keys.into_iter().zip([granting, rejecting, silent]) {
             if !peers.is_empty() {
                 text = followed_by(text, text!(key, nodes = node_list(&Vec::from_iter(peers))));
             }

@@ -98,10 +98,8 @@ impl Monitor {
 
     /// Notes that a node may have crashed before it could persist and send its vote.
     pub(super) fn doubt_vote(&mut self, term: u32, voter: ProcessId) {
-        for ballot in &mut self.election_mut(term).ballots {
-            if ballot.voter == voter {
-                ballot.is_firm = false;
-            }
+        for ballot in self.election_mut(term).ballots.iter_mut().filter(|ballot| ballot.voter == voter) {
+            ballot.is_firm = false;
         }
     }
 

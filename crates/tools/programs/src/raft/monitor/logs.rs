@@ -10,8 +10,7 @@ use consistory_kernel::ProcessId;
 impl Commit {
     /// Returns whether the committed entry is known to differ from another entry at the same index.
     fn differs_from(&self, other: &Indexed) -> bool {
-        let Indexed { entry: committed, .. } = &self.entry;
-        committed.differs_from(&other.entry)
+        self.entry.entry.differs_from(&other.entry)
     }
 }
 
@@ -113,14 +112,8 @@ impl Monitor {
         // Run `check_holders`. The check may be repeated later, when more lines of other nodes have been read.
         self.evaluate_and_keep_open(report, OpenCheck::Commit(commit.clone()))?;
         self.check_own_term(report, &commit)?;
-        for (id, node) in self.nodes_with_ids() {
-            if let Some(term) = node.replica.state.led_term()
-                && term > commit.term
-            {
-                self.check_completeness(id, term)?;
-            }
-        }
-        Ok(())
+        let leaders = self.nodes_with_ids().filter_map(|(id, node)| Some((id, node.replica.state.led_term()?)));
+        leaders.filter(|(_, term)| *term > commit.term).try_for_each(|(id, term)| self.check_completeness(id, term))
     }
 
     /// Returns the entries that a node treats as committed, and that have not been compared yet.

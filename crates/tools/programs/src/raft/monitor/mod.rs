@@ -114,9 +114,8 @@ impl Monitor {
         self.coverage.observe(record);
         if let Some(members) = record.members {
             let first_members = *self.members.get_or_insert(members);
-            if members != first_members || usize::from(members.count) != self.nodes.len() {
-                self.coverage.has_changed_members = true;
-            }
+            self.coverage.has_changed_members |=
+                members != first_members || usize::from(members.count) != self.nodes.len();
         }
         let node = &mut self.nodes[id.index()];
         let update = node.replica.apply(id, record);

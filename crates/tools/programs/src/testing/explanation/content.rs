@@ -130,16 +130,8 @@ fn visit_field(parent: Place, name: &str, json: &Json, on_number: &mut dyn FnMut
 fn visit(place: Place, json: &Json, on_number: &mut dyn FnMut(Place, i64)) {
     match json {
         Json::Null | Json::Bool(_) => {}
-        Json::Number(number) => {
-            if let Some(number) = number.as_i64() {
-                on_number(place, number);
-            }
-        }
-        Json::String(text) => {
-            if let Ok(number) = text.parse() {
-                on_number(place, number);
-            }
-        }
+        Json::Number(number) => number.as_i64().into_iter().for_each(|number| on_number(place, number)),
+        Json::String(text) => text.parse().into_iter().for_each(|number| on_number(place, number)),
         Json::Object(fields) => fields.iter().for_each(|(name, json)| visit_field(place, name, json, on_number)),
         Json::Array(items) => {
             let place = place.join(&Part::Items);

@@ -29,15 +29,10 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Explains a missing update. The explanation includes the log lines around the returned focus.
 pub(super) fn trace(traffic: &Traffic, missing: Missing) -> Option<(Explanation, Focus)> {
     let mut tracer = Tracer { traffic, explanation: Explanation::default() };
+    let response = |read| traffic.response(traffic.call(read)?);
     let focus = match missing {
-        Missing::Element { update, read } => {
-            let read_response = traffic.response(traffic.call(read)?)?;
-            tracer.trace_element(traffic.call(update)?, read_response)?
-        }
-        Missing::Addition { read } => {
-            let read_response = traffic.response(traffic.call(read)?)?;
-            tracer.trace_addition(read_response)?
-        }
+        Missing::Element { update, read } => tracer.trace_element(traffic.call(update)?, response(read)?)?,
+        Missing::Addition { read } => tracer.trace_addition(response(read)?)?,
         Missing::Record { send } => tracer.trace_record(traffic.call(send)?)?,
     };
     tracer.explanation.clues.sort_by_key(|clue| clue.time);
@@ -99,9 +94,8 @@ impl<'a> Spread<'a> {
         let received = self.carriers.iter().filter(|hop| hop.is_delivered()).map(|hop| hop.to);
         let sent = self.carriers.iter().map(|hop| hop.from);
         let points = received.chain(sent).chain(self.returned.values().copied()).chain([self.origin]);
-        points
-            .filter(|point| point.node == self.read.node && point.step <= self.read.step)
-            .max_by_key(|point| point.step)
+        let at_reader = points.filter(|point| point.node == self.read.node && point.step <= self.read.step);
+        at_reader.max_by_key(|point| point.step)
     }
 }
 
@@ -247,12 +241,8 @@ impl Tracer<'_> {
     /// Adds a clue for the arrival of a request, and returns the step in which it arrived.
     fn add_request(&mut self, call: &Call) -> Option<Point> {
         let point = self.traffic.arrival(call)?;
-        let text = text!(
-            "program.clue.request",
-            node = self.name(point.node),
-            operation = plain(&call.op),
-            client = self.name(call.client)
-        );
+        let (node, client) = (self.name(point.node), self.name(call.client));
+        let text = text!("program.clue.request", node, operation = plain(&call.op), client);
         self.explanation.clues.push(Clue { time: point.time, step: Some(point.step), line: None, text });
         Some(point)
     }
@@ -292,14 +282,8 @@ impl Tracer<'_> {
             Some(Obstacle::Lost(_)) => "program.clue.lost",
             Some(_) => "program.clue.in-flight",
         };
-        let text = text!(
-            key,
-            message = hop.message.label(),
-            from = self.name(hop.from.node),
-            to = self.name(hop.to.node),
-            sent = rounded(hop.from.time),
-            line = in_line(hop.message.line)
-        );
+        let (from, to, line) = (self.name(hop.from.node), self.name(hop.to.node), in_line(hop.message.line));
+        let text = text!(key, message = hop.message.label(), from, to, sent = rounded(hop.from.time), line);
         let step = (hop.is_delivered() || hop.is_lost()).then_some(hop.to.step);
         let clue = Clue { time: hop.to.time, step, line: hop.message.line, text };
         if hop.is_lost() {

@@ -81,18 +81,12 @@ impl Focus {
 /// An acknowledged update that the final reads lack.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(in crate::testing) enum Missing {
-    Element {
-        update: CallId,
-        read: CallId,
-    },
+    /// A read of a set lacks the element that an update has added.
+    Element { update: CallId, read: CallId },
     /// A counter's read lacks an addition. The sum does not reveal which one.
-    Addition {
-        read: CallId,
-    },
+    Addition { read: CallId },
     /// A record of `kafka` that no node's poll has returned.
-    Record {
-        send: CallId,
-    },
+    Record { send: CallId },
 }
 
 impl Failure {
@@ -160,19 +154,10 @@ impl Failure {
         let names = config.names();
         let cause_id = reason.key;
         let json = abridged(&call.op.result_json(value).to_string(), VALUE_MAX);
-        let described_value = match error_meaning(call) {
-            Some(meaning) => nested(meaning),
-            None => plain(json),
-        };
-        let text = text!(
-            "program.wrong",
-            time = rounded(end.time),
-            client = plain(names.name(call.client)),
-            node = plain(names.name(end.from)),
-            operation = plain(&call.op),
-            value = described_value,
-            reason
-        );
+        let value = error_meaning(call).map_or(plain(json), nested);
+        let [client, node] = [call.client, end.from].map(|id| plain(names.name(id)));
+        let text =
+            text!("program.wrong", time = rounded(end.time), client, node, operation = plain(&call.op), value, reason);
         let involved_call_times = others.into_iter().chain([call]).map(|call| call.invoked_at).collect();
         Some(Self { at: Some((end.step, end.time)), cause_id: Some(cause_id), involved_call_times, ..Self::new(text) })
     }

@@ -46,11 +46,8 @@ fn first_missed_bound(run: &Execution, calls: &[Call], figures: &Figures) -> Opt
     let is_availability_below = |goal: &u64| figures.ok * u64::from(PPM) < goal * figures.operations();
     if let Some(goal) = options.availability.filter(is_availability_below) {
         let percent = |percent: u64| plain(format!("{percent}%"));
-        let text = text!(
-            "program.missed.availability",
-            value = percent(100 * figures.ok / figures.operations()),
-            goal = percent(100 * goal / u64::from(PPM))
-        );
+        let value = percent(100 * figures.ok / figures.operations());
+        let text = text!("program.missed.availability", value, goal = percent(100 * goal / u64::from(PPM)));
         // Quote the last failed request. The first ones often fail only because the cluster is starting.
         let last_failed = unsuccessful.clone().next_back()?;
         let failure = without_shrinking(failure_quoting(run, calls, last_failed, text));

@@ -23,10 +23,7 @@ pub(in crate::testing) fn failure_from_halt(world: &World<Host>, journal: &Journ
         let is_undecided = !matches!(world.halted(), Some(Limit::Effects | Limit::Protocol(_)));
         return Some(Failure { is_undecided, ..Failure::new(text) });
     };
-    let text = match fault.line {
-        Some(line) => text!("program.failed.line", line = plain(line)),
-        None => Text::key("program.failed"),
-    };
+    let text = fault.line.map_or(Text::key("program.failed"), |line| text!("program.failed.line", line = plain(line)));
     let text = text.with("node", plain(world.config().names().name(node))).with("time", rounded(halt.time));
     let failure = Failure {
         at: Some((halt.step, halt.time)),

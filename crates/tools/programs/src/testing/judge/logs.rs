@@ -24,10 +24,8 @@ pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
     let is_strict = config.options.has_strict_offsets;
     let operations: Vec<Operation> = calls.iter().map(|call| operation(call, is_strict)).collect();
     match Logs::check(&operations) {
-        Ok(logs) => unpolled(config, &logs, calls).or_else(|| {
-            let failure = uncommitted(config, calls)?;
-            config.options.checks_listed_offsets().then_some(failure)
-        }),
+        Ok(logs) => unpolled(config, &logs, calls)
+            .or_else(|| uncommitted(config, calls).filter(|_| config.options.checks_listed_offsets())),
         Err(anomaly) => Some(describe(config, &anomaly, calls, calls[anomaly.last])),
     }
 }

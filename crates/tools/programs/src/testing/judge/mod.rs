@@ -11,12 +11,6 @@ mod replicas;
 mod transactions;
 mod unanswered;
 
-pub use failure::Failure;
-pub(super) use failure::{Focus, Missing};
-pub(super) use halt::failure_from_halt;
-use overload::{allow_for_lag, goals_despite_lag};
-pub(super) use raft::with_raft;
-
 use super::figures::rounded;
 use super::history::{Call, history};
 use super::{Execution, Figures};
@@ -29,7 +23,12 @@ use consistory_kernel::Outcome;
 use consistory_protocol_api::ClientOp;
 use consistory_scene::{Text, text};
 use consistory_session::words::args::{nested, plain};
+pub use failure::Failure;
+pub(super) use failure::{Focus, Missing};
 use failure::{error_meaning, shown};
+pub(super) use halt::failure_from_halt;
+use overload::{allow_for_lag, goals_despite_lag};
+pub(super) use raft::with_raft;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The checker's budget for one key, in steps.
@@ -86,12 +85,8 @@ pub(super) fn failure_in_results(config: &Config, calls: &[Call]) -> Option<Fail
                 let (_, id) = call.result()?;
                 // `insert` returns the earlier call that got the same id, if there was one.
                 let first = calls_by_id.insert(id, call)?;
-                Failure::of_response(
-                    config,
-                    call,
-                    describe_earlier_response(config, "program.wrong.id", first),
-                    [first],
-                )
+                let reason = describe_earlier_response(config, "program.wrong.id", first);
+                Failure::of_response(config, call, reason, [first])
             })
         }
         Workload::Broadcast | Workload::GSet => {
@@ -123,10 +118,7 @@ fn key_of(call: &Call) -> Value {
 
 /// Returns a sentence about an earlier response: its node, its client, and the time at which it arrived.
 fn describe_earlier_response(config: &Config, sentence_key: &'static str, call: &Call) -> Text {
-    let (node, time) = match &call.end {
-        Some(end) => (end.from, end.time),
-        None => (call.client, call.invoked_at),
-    };
+    let (node, time) = call.end.as_ref().map_or((call.client, call.invoked_at), |end| (end.from, end.time));
     let name = |id| plain(config.names().name(id));
     text!(sentence_key, node = name(node), client = name(call.client), time = rounded(time))
 }
@@ -185,9 +177,8 @@ fn with_hint_about_refused_write(config: &Config, calls: &[&Call], mut failure: 
     if let [write] = writes[..]
         && is_refused(write)
     {
-        failure.details.push(
-            describe_earlier_response(config, "program.wrong.refused", write).with("operation", plain(&write.op)),
-        );
+        let hint = describe_earlier_response(config, "program.wrong.refused", write);
+        failure.details.push(hint.with("operation", plain(&write.op)));
         failure.involved_call_times.push(write.invoked_at);
     }
     failure
@@ -196,28 +187,24 @@ fn with_hint_about_refused_write(config: &Config, calls: &[&Call], mut failure: 
 /// Checks that the reads of a set or a counter return only what was written, and that the final reads return all of it.
 fn check_convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failure> {
     let with_value = |key, value: &Value| text!(key, value = shown(value));
-    let divergence = find_divergence(case, &mut Budget::new(CHECK_STEPS));
-    let missing = divergence.as_ref().and_then(|divergence| missing_update(config, divergence, calls));
-    let strictness_key = divergence.as_ref().and_then(|divergence| why_maelstrom_may_accept(config, divergence, calls));
+    let divergence = find_divergence(case, &mut Budget::new(CHECK_STEPS))?;
+    let missing = missing_update(config, &divergence, calls);
+    let strictness_key = why_maelstrom_may_accept(config, &divergence, calls);
     // A missing update might still have arrived, so the failure records how long the nodes had to recover.
     let time_allowed = missing.is_some().then_some(config.options.recovery);
     let (read, reason, write_index) = match divergence {
-        // There is no divergence, or there are no final reads to check. The module `goals` reports missing final reads.
-        None
-        | Some(
-            Divergence::Unread { .. }
-            | Divergence::NotFinal
-            | Divergence::InFlight
-            | Divergence::Unchecked { reason: Reason::Empty },
-        ) => return None,
-        Some(Divergence::Unwritten { read, value }) => (read, with_value("program.wrong.unwritten", &value), None),
-        Some(Divergence::Duplicate { read, element }) => (read, with_value("program.wrong.duplicate", &element), None),
-        Some(Divergence::Lost { read, write: Some(write), element }) => (
-            read,
-            describe_earlier_response(config, "program.wrong.lost", calls[write]).with("value", shown(&element)),
-            Some(write),
-        ),
-        Some(Divergence::WrongSum { read, acknowledged, unknown }) => {
+        // There are no final reads to check. The module `goals` reports that.
+        Divergence::Unread { .. }
+        | Divergence::NotFinal
+        | Divergence::InFlight
+        | Divergence::Unchecked { reason: Reason::Empty } => return None,
+        Divergence::Unwritten { read, value } => (read, with_value("program.wrong.unwritten", &value), None),
+        Divergence::Duplicate { read, element } => (read, with_value("program.wrong.duplicate", &element), None),
+        Divergence::Lost { read, write: Some(write), element } => {
+            let reason = describe_earlier_response(config, "program.wrong.lost", calls[write]);
+            (read, reason.with("value", shown(&element)), Some(write))
+        }
+        Divergence::WrongSum { read, acknowledged, unknown } => {
             // A remark mentions the additions with an unknown outcome, if there are any.
             //
             // Do not use a different translation key for the sentence with the remark. The key serves as the failure's
@@ -227,17 +214,12 @@ fn check_convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option
             let remark = if unknown == 0 { plain("") } else { nested(remark) };
             (read, with_value("program.wrong.sum", &acknowledged.into()).with("more", remark), None)
         }
-        Some(_) => return Some(Failure::undecided()),
+        _ => return Some(Failure::undecided()),
     };
     let failure = Failure::of_response(config, calls[read], reason, write_index.map(|index| calls[index]));
     let focus = write_index.and_then(|index| Focus::of_call(calls[index]));
-    Some(failure.map_or_else(Failure::undecided, |failure| Failure {
-        time_allowed,
-        focus,
-        missing,
-        strictness_key,
-        ..failure
-    }))
+    let failure = failure.map(|failure| Failure { time_allowed, focus, missing, strictness_key, ..failure });
+    Some(failure.unwrap_or_else(Failure::undecided))
 }
 
 /// Finds an element that has vanished: an earlier read returned it, but a final read does not. Like Jepsen's `set-full`

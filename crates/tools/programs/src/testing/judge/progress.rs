@@ -63,10 +63,8 @@ pub(super) fn stalled(run: &Execution, calls: &[Call]) -> Option<Failure> {
         let is_later = |call: &&Call| call.op.name() == name && call.invoked_at >= last_success;
         let unexcused: Vec<&Call> = failed().filter(is_later).filter(is_unexcused).collect();
         if unexcused.len() > UNLUCKY_REQUESTS_MAX && duration(&unexcused) >= STALL_TIME {
-            return Some(stricter(failure(
-                unexcused[0],
-                Text::key("program.missed.stalled").with("type", plain(name)),
-            )));
+            let text = Text::key("program.missed.stalled").with("type", plain(name));
+            return Some(stricter(failure(unexcused[0], text)));
         }
     }
     let (call, text) = doubt?;

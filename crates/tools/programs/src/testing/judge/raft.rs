@@ -48,10 +48,7 @@ pub(in crate::testing) fn with_raft(world: &World<Host>, other: Option<Failure>)
 fn takes_precedence(violation: &Failure, other: &Failure) -> bool {
     // A missed goal has no `cause_id`. Goals are checked at the end of the run, so any violation is earlier.
     let is_missed_goal = other.cause_id.is_none();
-    if is_missed_goal || other.is_undecided || other.at.is_none() {
-        return true;
-    }
-    violation.at <= other.at
+    is_missed_goal || other.is_undecided || other.at.is_none() || violation.at <= other.at
 }
 
 fn violation(world: &World<Host>) -> Option<Failure> {
@@ -116,13 +113,8 @@ fn with_state(world: &World<Host>, failure: Failure) -> Failure {
     major.reverse();
     let clues = major.into_iter().chain(latest).map(|(step, change)| clue(config, step, *change));
     // If the program reports Raft state and an error has stopped a node, quote the message that the node was handling.
-    let fatal_message = match fault(world) {
-        Some((id, _)) if world.monitor().raft.is_active() => {
-            let server = world.node(id).and_then(Node::server);
-            server.and_then(|server| quote_message(server.trigger()))
-        }
-        _ => None,
-    };
+    let stopped = fault(world).filter(|_| world.monitor().raft.is_active()).and_then(|(id, _)| world.node(id));
+    let fatal_message = stopped.and_then(Node::server).and_then(|server| quote_message(server.trigger()));
     let fatal_clue = fatal_message.map(|text| Clue { time: world.time(), step: None, line: None, text });
     Failure {
         raft_steps: clues.chain(fatal_clue).collect(),
@@ -134,11 +126,8 @@ fn with_state(world: &World<Host>, failure: Failure) -> Failure {
 fn state_text(world: &World<Host>, id: ProcessId) -> Option<Text> {
     let replica = world.monitor().raft.monitor.replica(id)?;
     let state = replica.state;
-    let role = if world.node(id).is_none() {
-        "reported.state.crashed"
-    } else {
-        state.role.map_or("reported.role.unknown", Role::key)
-    };
+    let role = state.role.map_or("reported.role.unknown", Role::key);
+    let role = if world.node(id).is_none() { "reported.state.crashed" } else { role };
     // `commit_end` is the index after the last committed entry.
     let commit_index = state.commit_end.checked_sub(1);
     // The list of candidates is empty if the node is known not to have voted.

@@ -62,17 +62,14 @@ fn updates<'a>(calls: &[&'a Call]) -> BTreeMap<u32, Vec<Update<'a>>> {
         let mut last_read = BTreeMap::new();
         for access in transaction.accesses() {
             match *access {
-                Access::Read { key } => {
-                    if let Some(value) = read_values.next() {
-                        last_read.insert(key, value);
-                    }
-                }
+                Access::Read { key } => last_read.extend(read_values.next().map(|value| (key, value))),
                 Access::Write { key, value } | Access::Append { key, value } => {
+                    let (is_append, read) = (matches!(access, Access::Append { .. }), last_read.get(&key).copied());
                     updates.entry(key).or_default().push(Update {
                         call,
                         value: Value::Number(value.into()),
-                        is_append: matches!(access, Access::Append { .. }),
-                        read: last_read.get(&key).copied(),
+                        is_append,
+                        read,
                     });
                 }
             }

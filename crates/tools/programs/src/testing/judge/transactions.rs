@@ -26,10 +26,7 @@ pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
             Ok(Some(violation)) => Some(explain(config, &sessions, *model, &violation)),
             Ok(None) | Err(Reason::Empty) => None,
             // The model cannot be checked, because the reads do not reveal the order of the writes.
-            Err(Reason::Ambiguous) => {
-                let text = text!("program.txn.open", model = plain(model.id()));
-                Some(Failure::unchecked(text))
-            }
+            Err(Reason::Ambiguous) => Some(Failure::unchecked(text!("program.txn.open", model = plain(model.id())))),
             // The checker has given up, for example because the budget is spent.
             Err(_) => Some(Failure::undecided()),
         });

@@ -4,6 +4,7 @@
 use super::{Failure, Focus};
 use crate::host::{Content, Host, Unsuccessful, unsuccessful};
 use crate::testing::Execution;
+use crate::testing::explanation::in_line;
 use crate::testing::figures::rounded;
 use crate::testing::history::{Call, End};
 use crate::testing::outages::crashes;
@@ -29,22 +30,14 @@ pub(super) fn unanswered(run: &Execution, calls: &[Call], call: &Call) -> Option
     // `message` is the evidence for the reason, such as an error or a late response.
     let (reason, message) = Request { run, call, end, arrival }.reason(calls);
     let cause_id = reason.key;
-    let names = run.config.names();
+    let name = |id| plain(run.config.names().name(id));
     // Blame the node that sent `message`. If there is no message, blame the node that got the request.
     let node = message.map_or(arrival.actor, |message| message.node);
     let line = message.and_then(|message| message.line);
-    let reason = reason
-        .with("node", plain(names.name(node)))
-        .with("line", crate::testing::explanation::in_line(line))
-        .with("timeout", rounded(run.config.options.client_timeout));
-    let text = text!(
-        "program.unanswered",
-        time = rounded(call.invoked_at),
-        client = plain(names.name(call.client)),
-        operation = plain(&call.op),
-        node = plain(names.name(arrival.actor)),
-        reason
-    );
+    let reason = reason.with("node", name(node)).with("line", in_line(line));
+    let reason = reason.with("timeout", rounded(run.config.options.client_timeout));
+    let (time, client, operation) = (rounded(call.invoked_at), name(call.client), plain(&call.op));
+    let text = text!("program.unanswered", time, client, operation, node = name(arrival.actor), reason);
     let sent_at = message.map(|message| message.time);
     // Show the logs around `message`, if it was sent before the request ended. Otherwise show the logs around
     // the request's arrival.
@@ -118,22 +111,15 @@ impl<'a> Request<'a> {
             Some(id) if id == u64::from(serial) => {
                 text!("program.unanswered.late", delay = rounded(message.time - self.call.invoked_at))
             }
-            Some(id) => {
-                text!("program.unanswered.misnumbered", id = plain(id), expected = plain(serial))
-            }
+            Some(id) => text!("program.unanswered.misnumbered", id = plain(id), expected = plain(serial)),
         };
         text.with("output", plain(output))
     }
 }
 
 fn describe_error(code: Option<&str>, text: Option<&str>) -> Text {
-    let code = code.map_or_else(
-        || Text::key("program.unanswered.no-code"),
-        |code| text!("program.unanswered.code", code = plain(code)),
-    );
-    let error = text.map_or_else(
-        || Text::key("program.unanswered.no-text"),
-        |text| text!("program.unanswered.error", text = plain(text)),
-    );
-    error.with("error", nested(code))
+    let code = code.map(|code| text!("program.unanswered.code", code = plain(code)));
+    let error = text.map(|text| text!("program.unanswered.error", text = plain(text)));
+    let code = code.unwrap_or(Text::key("program.unanswered.no-code"));
+    error.unwrap_or(Text::key("program.unanswered.no-text")).with("error", nested(code))
 }

@@ -39,10 +39,7 @@ impl Pool {
 
     /// Draws the index of a key from a geometric distribution, by counting coin tosses.
     fn draw_index(&self, random: &mut Random) -> usize {
-        let mut tails = 0;
-        while random.below(2) == 0 {
-            tails += 1;
-        }
+        let tails = std::iter::repeat_with(|| random.below(2)).take_while(|toss| *toss == 0).count();
         // Wrap around if there were more tails than keys.
         tails % self.active.len()
     }

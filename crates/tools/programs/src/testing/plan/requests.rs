@@ -85,13 +85,10 @@ impl Plan {
             requests.push(Request { time, client: config.client(client), node: ProcessId(node), op });
         }
         // The first version of the test does not replace the values, so that its seeds still give the same runs.
-        match options.version {
-            Version::First => {}
-            // If the values kept increasing from 1, two faulty stores would pass: one that always keeps the largest
-            // value, and one that treats the value 0 as missing.
-            Version::Second | Version::Third | Version::Fourth | Version::Fifth => {
-                random.replace_values(requests.iter_mut().map(|request| &mut request.op));
-            }
+        // In later versions, increasing values would let two faulty stores pass: one that always keeps the largest
+        // value, and one that treats the value 0 as missing.
+        if options.version >= Version::Second {
+            random.replace_values(requests.iter_mut().map(|request| &mut request.op));
         }
         for Request { time, client, node, op } in requests {
             self.push(time, Edit::invoke(client, op, Some(node)));

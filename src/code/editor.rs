@@ -4,7 +4,6 @@ use super::bundle::Bundle;
 use super::state::Event;
 use super::status::has_violation;
 use super::workspace::Workspace;
-use crate::course::program_item::Assigned;
 use crate::course::progress;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_session::Topics;
@@ -24,7 +23,7 @@ pub(super) struct SourceProps {
 #[component]
 pub(super) fn Source(SourceProps { workspace, bundle, is_current }: &SourceProps) -> Html {
     let store = &use_store(Watch::topics(Topics::FEED).and_view());
-    let is_hosted = use_context::<Assigned>().is_some_and(|assigned| assigned.is_hosted);
+    let is_hosted = workspace.assigned.as_ref().is_some_and(|assigned| assigned.is_hosted);
     let host = use_node_ref();
     use_effect_with((bundle.clone(), host.clone()), {
         let workspace = workspace.clone();
@@ -45,14 +44,12 @@ pub(super) fn Source(SourceProps { workspace, bundle, is_current }: &SourceProps
         }
     });
     let editor = &*workspace.editor;
-    use_effect_with(
-        (editor.clone(), store.word("workspace.editor"), store.word("workspace.phrases")),
-        |(editor, label, phrases)| {
-            if let Some(editor) = editor {
-                editor.translate(label, phrases);
-            }
-        },
-    );
+    let texts = [store.word("workspace.editor"), store.word("workspace.phrases")];
+    use_effect_with((editor.clone(), texts), |(editor, [label, phrases])| {
+        if let Some(editor) = editor {
+            editor.translate(label, phrases);
+        }
+    });
 
     let branch = store.read(|session| session.here().branch);
     let has_failed = has_violation(store);

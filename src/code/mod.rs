@@ -4,10 +4,8 @@ mod assigned;
 mod bundle;
 mod editor;
 mod evidence;
-mod files;
 mod grading;
 mod imported;
-mod logs;
 mod panel;
 mod results;
 mod state;
@@ -29,9 +27,9 @@ use crate::course::layout::{layout_classes, use_title};
 use crate::course::markup::link_to;
 use crate::course::program_item::Assigned;
 use crate::drafts::Draft;
-use crate::store::{Dialog, ViewChange};
+use crate::store::Dialog;
 use crate::timeline::TimelineBar;
-use crate::ui::elements::{button, empty};
+use crate::ui::elements::{button, dialog_button, empty};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::lazy::not_loaded;
 use consistory_grading::Kind;
@@ -150,15 +148,14 @@ fn stage(workspace: &Rc<Workspace>) -> Html {
             }
         };
     }
-    let dialog = |title, dialog| button(store, "button", title, store.action(ViewChange::Open(dialog)));
     html! {
         <>
             <div class="program-run">
                 if store.offers(&[Kind::Client]) {
-                    { dialog("header.faults", Dialog::Faults) }
-                    { dialog("header.request", Dialog::Request) }
+                    { dialog_button(store, "button", "header.faults", Dialog::Faults) }
+                    { dialog_button(store, "button", "header.request", Dialog::Request) }
                 } else {
-                    { dialog("share.export-title", Dialog::Export) }
+                    { dialog_button(store, "button", "share.export-title", Dialog::Export) }
                 }
                 <Status note={workspace.run_note()} />
             </div>

@@ -1,17 +1,18 @@
 //! The tabs below the editor.
 
-use super::logs::Logs;
 use super::state::{Event, Tab};
 use super::workspace::Workspace;
-use super::{results, task};
+use super::{results, task, with_code};
 use crate::browser::url::page_url;
-use crate::dialogs::clipboard::{CopyField, CopyFieldProps};
+use crate::dialogs::clipboard::CopyField;
 use crate::ui::elements::{empty, subtitle};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::form::{choices, input_value};
+use crate::ui::hooks::{Watch, state_setter, use_store};
 use crate::ui::lazy::{LazyId, Listed, lazy};
 use crate::ui::tabs::{TabRow, tabs};
-use consistory_programs::{Address, Challenge};
-use consistory_session::{Selection, Topics};
+use consistory_programs::{Address, Challenge, Inspection, Log};
+use consistory_scene::{Arg, text};
+use consistory_session::{Command, Selection, Topics};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -77,20 +78,44 @@ fn Link() -> Html {
     let store = &use_store(Watch::topics(Topics::FEED).and_clock());
     use_effect_with(store.clone(), |store| store.update_view(crate::store::ViewChange::Play(false)));
     let Some(address) = store.read(Address::of_run) else { return Html::default() };
-    let note = if matches!(address, Address::Shared { run: None, .. }) {
-        "workspace.link-without-run"
-    } else {
-        "workspace.link"
-    };
+    let lacks_run = matches!(address, Address::Shared { run: None, .. });
+    let note = store.word(if lacks_run { "workspace.link-without-run" } else { "workspace.link" });
     let value = format!("{}{address}", page_url());
-    let field = CopyFieldProps {
-        id: "program-link",
-        label: "share.link",
-        note: store.word(note),
-        button: "share.copy-link",
-        rows: 3,
-        primary: false,
-        value,
+    html! { <CopyField id="program-link" label="share.link" rows=3 {note} {value} /> }
+}
+
+/// Rewinding shows earlier lines.
+const LINES_MAX: usize = 100;
+
+/// What the nodes have logged up to the cursor.
+#[component]
+fn Logs() -> Html {
+    let store = &use_store(Watch::topics(Topics::FEED));
+    let chosen = use_state(String::new);
+    let scene = store.read(|session| session.scene());
+    let node = scene.cards.iter().find(|card| card.name == *chosen).map(|card| card.id);
+    let logs = store.read(|session| Inspection::of(session).map(|run| run.logs(node, LINES_MAX))).unwrap_or_default();
+    let nodes = scene.cards.iter().map(|card| (card.name.clone(), card.name.clone()));
+    let list = [(String::new(), store.word("workspace.all-nodes"))].into_iter().chain(nodes).collect();
+    let onchange = state_setter(&chosen, |event| input_value(&event));
+    let line = |&Log { time, node, ref text, .. }: &Log| {
+        let onclick = store.callback(move |store, _| store.navigate(Command::Seek { to: time }));
+        html! {
+            <li>
+                <button type="button" {onclick}>{ store.text(&text!("plain", text = Arg::Time(time))) }</button>
+                <b>{ store.process_name(node) }</b>
+                <span translate="no">{ text.clone() }</span>
+            </li>
+        }
     };
-    html! { <CopyField ..field /> }
+    html! {
+        <>
+            { choices(None, Some(store.word("workspace.logs-of")), list, &chosen, onchange) }
+            if logs.is_empty() {
+                <p class="note">{ with_code(&store.word("workspace.no-logs")) }</p>
+            } else {
+                <ul class="program-logs">{ for logs.iter().rev().map(line) }</ul>
+            }
+        </>
+    }
 }

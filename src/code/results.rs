@@ -1,11 +1,12 @@
 //! The progress and the verdict of a test, or the verdict of a recording.
 
-use super::assigned::{Onward, hand_in};
+use super::assigned::{hand_in, onward};
 use super::evidence::evidence;
 use super::state::{Event, TestOutcome, Testing};
 use super::with_code;
 use super::workspace::Workspace;
-use crate::dialogs::clipboard::{CopyField, CopyFieldProps};
+use crate::course::markup::text_list;
+use crate::dialogs::clipboard::CopyField;
 use crate::store::Store;
 use crate::ui::elements::{button, empty};
 use consistory_programs::{Challenge, Figures, Test, Trial};
@@ -98,15 +99,6 @@ fn details(workspace: &Rc<Workspace>, test: &Test) -> Html {
     let options =
         challenge.map_or_else(|| workspace.options.arguments(), |challenge| format!("--challenge {}", challenge.id));
     let value = format!("consistory test --js {} {options}", workspace.file_name());
-    let command = CopyFieldProps {
-        id: "program-command",
-        label: "workspace.command",
-        note: String::new(),
-        button: "workspace.copy",
-        rows: 2,
-        primary: false,
-        value,
-    };
     html! {
         <>
             if let Some(trial) = test.failed() {
@@ -114,7 +106,7 @@ fn details(workspace: &Rc<Workspace>, test: &Test) -> Html {
                 { evidence(workspace, trial, test.origin()) }
             } else {
                 <p class="note">{ store.word("workspace.no-proof") }</p>
-                <Onward {challenge} />
+                { onward(workspace) }
             }
             { list(store, &Figures::unchecked_raft_rules(test.figures())) }
             { hand_in(workspace) }
@@ -125,11 +117,11 @@ fn details(workspace: &Rc<Workspace>, test: &Test) -> Html {
                 }
                 { list(store, &figures.lines()) }
             }
-            <CopyField ..command />
+            <CopyField id="program-command" label="workspace.command" button="workspace.copy" rows=2 {value} />
         </>
     }
 }
 
 pub(super) fn list(store: &Store, lines: &[Text]) -> Html {
-    html! { <ul class="program-list">{ for lines.iter().map(|line| html! { <li>{ store.text(line) }</li> }) }</ul> }
+    text_list(store, "program-list", lines)
 }

@@ -23,10 +23,7 @@ pub(super) fn Status(&StatusProps { note }: &StatusProps) -> Html {
         (session.here().branch, ended, session.halts())
     });
     let failure = use_memo((store.run_id(), progress, has_violation(store), note), |_| {
-        if note.is_some() {
-            return None;
-        }
-        store.read(|session| Inspection::of(session)?.failure())
+        if note.is_some() { None } else { store.read(|session| Inspection::of(session)?.failure()) }
     });
     use_effect_with((store.clone(), failure.clone()), |(store, failure)| {
         // The page's general notice about a halted run says less than this line, and covers the toolbar.

@@ -1,7 +1,7 @@
 //! The task tab: a challenge with its goals and hints, or else the workload's options, followed by the API that a
 //! program can use.
 
-use super::assigned::{IfHintsAllowed, UnlessAssigned, hand_in};
+use super::assigned::hand_in;
 use super::state::{Event, TestOutcome};
 use super::with_code;
 use super::workspace::Workspace;
@@ -14,6 +14,9 @@ use yew::prelude::*;
 
 /// The option with the longest values.
 const MODELS: &str = "consistency-models";
+/// The consistency models on offer.
+const MODEL_NAMES: [&str; 6] =
+    ["read-uncommitted", "read-committed", "read-atomic", "snapshot-isolation", "serializable", "strict-serializable"];
 /// The form's fields: the option's name, the key of its label, and the values on offer. A field is shown only if the
 /// run has that option.
 const FIELDS: [(&str, &str, &[&str]); 11] = [
@@ -27,18 +30,7 @@ const FIELDS: [(&str, &str, &[&str]); 11] = [
     ("key-count", "workspace.keys", &["1", "2", "3", "10"]),
     ("max-writes-per-key", "workspace.writes", &["2", "4", "8", "16"]),
     ("max-txn-length", "workspace.length", &["1", "2", "4", "8"]),
-    (
-        MODELS,
-        "workspace.model",
-        &[
-            "read-uncommitted",
-            "read-committed",
-            "read-atomic",
-            "snapshot-isolation",
-            "serializable",
-            "strict-serializable",
-        ],
-    ),
+    (MODELS, "workspace.model", &MODEL_NAMES),
 ];
 
 /// The API's signatures, each with the key of its description.
@@ -60,7 +52,8 @@ pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
     let text = |key| with_code(&store.word(key));
     html! {
         <div class="program-text">
-            <UnlessAssigned>{ track(store) }</UnlessAssigned>
+            // The links to other challenges would take the student out of an assignment.
+            if workspace.assigned.is_none() { { track(store) } }
             { challenge.map(|challenge| html! { <h2>{ store.word(challenge.title) }</h2> }) }
             <p>{ text(challenge.map_or("workspace.draft", |challenge| challenge.task)) }</p>
             { draft_offer(workspace) }
@@ -115,6 +108,9 @@ fn goals(workspace: &Workspace, challenge: &Challenge) -> Html {
 fn help(workspace: &Rc<Workspace>, challenge: &'static Challenge) -> Html {
     let store = &workspace.store;
     let hints_shown = workspace.record().hints;
+    let hints = challenge.hints.iter().take(hints_shown);
+    let has_hints = workspace.assigned.as_ref().is_none_or(|assigned| assigned.has_hints);
+    let next_hint = workspace.action(|workspace| workspace.update_record(|record| record.hints += 1));
     let current = challenge.stage_of(&workspace.options).unwrap_or(0);
     let mut stages = Vec::new();
     while let Some(title) = challenge.stage_title(stages.len()) {
@@ -125,16 +121,12 @@ fn help(workspace: &Rc<Workspace>, challenge: &'static Challenge) -> Html {
     });
     html! {
         <>
-            if hints_shown > 0 {
-                <IfHintsAllowed>
-                    <ol>{ for challenge.hints.iter().take(hints_shown).map(|hint| html! { <li>{ with_code(&store.word(hint)) }</li> }) }</ol>
-                </IfHintsAllowed>
+            if has_hints && hints_shown > 0 {
+                <ol>for hint in hints { <li>{ with_code(&store.word(hint)) }</li> }</ol>
             }
             <div class="actions">
-                if hints_shown < challenge.hints.len() {
-                    <IfHintsAllowed>
-                        { button(store, "button", "workspace.hint", workspace.action(|workspace| workspace.update_record(|record| record.hints += 1))) }
-                    </IfHintsAllowed>
+                if has_hints && hints_shown < challenge.hints.len() {
+                    { button(store, "button", "workspace.hint", next_hint) }
                 }
                 if stages.len() > 1 {
                     <label>{ store.word("workspace.stage") }{ " " }{ choices(None, None, stages, &current.to_string(), onchange) }</label>

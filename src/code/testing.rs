@@ -36,12 +36,8 @@ pub(super) fn start(workspace: Rc<Workspace>, id: RequestId) -> Option<Interval>
             workspace.dispatch(Event::TestFinished(id, TestOutcome::Test(Box::new(test), script.clone())));
         } else {
             let (passed, total) = test.progress();
-            workspace.dispatch(Event::TestAdvanced(Testing {
-                id,
-                passed,
-                total,
-                is_shrinking: test.failed().is_some(),
-            }));
+            let is_shrinking = test.failed().is_some();
+            workspace.dispatch(Event::TestAdvanced(Testing { id, passed, total, is_shrinking }));
             unfinished = Some(test);
         }
     }))

@@ -1,13 +1,13 @@
 //! [`Workspace`]: connects the [`State`] of one page of the editor to the store, the editor and files.
 
 use super::bundle::{self, Bundle, Editor};
-use super::files::FileKind;
 use super::state::{Event, State, TestOutcome, Wanted};
 use super::status::has_violation;
 use super::testing;
 use crate::app::open_logs;
 use crate::browser::files::download;
 use crate::course::files::{Picked, Picker};
+use crate::course::program_item::Assigned;
 use crate::course::progress;
 use crate::drafts::{Draft, digest, join_fields, split_fields};
 use crate::store::course::Guard;
@@ -16,7 +16,9 @@ use crate::ui::draft::{DraftHandle, open_draft, use_opened_draft};
 use consistory_course::{ChallengeRecord, program_key};
 use consistory_grading::Kind;
 use consistory_kernel::Digest;
-use consistory_programs::{Address, Inspection, Options, RECORDING_BYTES_MAX, Script, Trial, replay};
+use consistory_programs::{
+    Address, Inspection, LogFile, Options, RECORDING_BYTES_MAX, Script, Trial, is_recording, replay,
+};
 use consistory_scene::{Text, text};
 use consistory_session::words::args::plain;
 use consistory_session::{Opened, Selection, SessionError};
@@ -44,6 +46,8 @@ impl Reducible for State {
 /// The page as of one render. Dereferences to its state.
 pub(super) struct Workspace {
     pub(super) store: Store,
+    /// What the course says about the challenge, if the editor is shown inside the course.
+    pub(super) assigned: Option<Assigned>,
     /// A copy, because a reducer's handle in a long-lived listener would keep every state that it has read.
     state: State,
     dispatcher: UseReducerDispatcher<State>,
@@ -88,14 +92,13 @@ pub(super) fn use_workspace(store: &Store, address: &Rc<Address>) -> Rc<Workspac
         }
         draft
     });
-    let bundle = use_state(|| None);
-    let editor = use_state(|| None);
     let workspace = Rc::new(Workspace {
         store: store.clone(),
+        assigned: use_context(),
         state: State::clone(&state),
         dispatcher: state.dispatcher(),
-        bundle,
-        editor,
+        bundle: use_state(|| None),
+        editor: use_state(|| None),
         draft,
         options_draft,
     });
@@ -390,5 +393,44 @@ fn problem(key: &'static str) -> SessionError {
 pub(super) fn scroll_to_run() {
     if let Some(page) = web_sys::window().and_then(|window| window.document()?.query_selector(".app.program").ok()?) {
         page.set_scroll_top(page.scroll_height());
+    }
+}
+
+#[derive(Debug, PartialEq, Eq)]
+enum FileKind {
+    Program,
+    Recording,
+    Log,
+}
+
+impl FileKind {
+    /// Returns the kind of a file, if it has one. Only the name makes a file a program: any text would do as one, and a
+    /// program may quote a log record.
+    fn of(name: &str, bytes: &[u8]) -> Option<Self> {
+        let name = name.to_lowercase();
+        // Some editors and mail programs append `.txt`.
+        match name.trim_end_matches(".txt").rsplit_once('.') {
+            _ if is_recording(bytes) => Some(Self::Recording),
+            Some((_, "js" | "mjs" | "cjs")) => Some(Self::Program),
+            Some((_, "log")) => Some(Self::Log),
+            _ => LogFile::new(&name, bytes.to_vec()).is_ok_and(|file| file.has_raft_state()).then_some(Self::Log),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::FileKind;
+
+    #[test]
+    fn only_a_javascript_file_replaces_the_program() {
+        let log = include_bytes!("../../starters/raft-report/example.txt");
+        for name in ["raft.js", "RAFT (1).MJS", "raft.js.txt"] {
+            assert_eq!(FileKind::of(name, log), Some(FileKind::Program), "{name}");
+        }
+        for name in ["out.txt", "n1.log.1", "n1.json", "js", ""] {
+            assert_eq!(FileKind::of(name, log), Some(FileKind::Log), "{name}");
+            assert_eq!(FileKind::of(name, b"n1 became the leader"), None, "{name}");
+        }
     }
 }

@@ -1,9 +1,10 @@
 //! The form that applies a scenario statement to all runs of a comparison. It addresses nodes by name.
 
+use crate::dialogs::partition_statement;
 use crate::store::Store;
 use crate::ui::elements::subtitle;
-use crate::ui::form::{choices, input_value, label, primary_button};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::form::{input_value, labelled_choices, primary_button};
+use crate::ui::hooks::{Watch, state_updater, use_store};
 use consistory_session::{Command, EditCommand, SessionError, Topics};
 use yew::prelude::*;
 
@@ -78,30 +79,10 @@ fn node_count(command: &str) -> usize {
     }
 }
 
-/// Returns the statement that separates a majority, starting at `node`, from the rest. Clients alternate between the
-/// sides.
-fn halves(node: &str, nodes: &[String], clients: &[String]) -> String {
-    let mut rotated: Vec<&str> = nodes.iter().map(String::as_str).collect();
-    let index = rotated.iter().position(|name| *name == node).unwrap_or(0);
-    rotated.rotate_left(index);
-    let majority = rotated.len() / 2 + 1;
-    let (one, other) = rotated.split_at(majority.min(rotated.len()));
-    let sides = [one, other].into_iter().filter(|side| !side.is_empty());
-    let count = sides.clone().count();
-    let groups = sides.enumerate().map(|(number, side)| {
-        let clients = clients.iter().skip(number).step_by(2).map(String::as_str).filter(|_| count > 1);
-        let group: Vec<&str> = side.iter().copied().chain(clients).collect();
-        format!("{{{}}}", group.join(" "))
-    });
-    let groups: Vec<String> = groups.collect();
-    format!("partition {}", groups.join(" "))
-}
-
-/// Returns the statement for the form's values.
 fn statement(draft: &Draft, nodes: &Nodes) -> String {
     let Draft { command, node, other } = draft;
     match *command {
-        "halves" => halves(node, &nodes.common, &nodes.clients),
+        "halves" => partition_statement("halves", node, &nodes.common, &nodes.clients),
         "inject-faults" => FAULT_INJECTION.to_owned(),
         "cut" => format!("cut {node} -- {other}"),
         _ if node_count(command) == 1 => format!("{command} {node}"),
@@ -118,45 +99,24 @@ fn with_valid_nodes(draft: Draft, nodes: &Nodes) -> Draft {
     Draft { command: draft.command, node: or(draft.node, 0), other: or(draft.other, 1) }
 }
 
-fn field(
-    store: &Store,
-    state: &UseStateHandle<Draft>,
-    (id, title): (&'static str, &'static str),
-    list: Vec<(String, String)>,
-    chosen: &str,
-    fill: fn(&mut Draft, String),
-) -> Html {
-    let draft = state.clone();
-    let onchange = Callback::from(move |event: Event| {
-        let mut changed = (*draft).clone();
-        fill(&mut changed, input_value(&event));
-        draft.set(changed);
-    });
-    html! {
-        <div key={id} class="order-field">
-            { label(store, "", id, title) }
-            { choices(Some(id.to_owned()), None, list, chosen, onchange) }
-        </div>
-    }
-}
-
 fn fields(store: &Store, state: &UseStateHandle<Draft>, draft: &Draft, nodes: &Nodes) -> Vec<Html> {
-    let same = |name: &String| (name.clone(), name.clone());
+    let field = |id: &'static str, title, list, chosen: &str, fill: fn(&mut Draft, String)| {
+        let onchange = state_updater(state, move |draft, event: Event| fill(draft, input_value(&event)));
+        let select = labelled_choices(store, [id, title], list, chosen, onchange);
+        html! { <div key={id} class="order-field">{ select }</div> }
+    };
     let candidates = if draft.command == "halves" { &nodes.common } else { &nodes.all };
-    let candidates = || candidates.iter().map(same).collect::<Vec<_>>();
+    let candidates = || candidates.iter().map(|name| (name.clone(), name.clone())).collect();
     let commands = COMMANDS.iter().map(|(command, key)| ((*command).to_owned(), store.word(key))).collect();
-    let mut fields =
-        vec![field(store, state, ("versus-act", "versus.what"), commands, draft.command, |draft, value| {
-            draft.command =
-                COMMANDS.iter().map(|(command, _)| *command).find(|command| *command == value).unwrap_or(COMMANDS[0].0);
-        })];
+    let mut fields = vec![field("versus-act", "versus.what", commands, draft.command, |draft, value| {
+        (draft.command, _) = COMMANDS.into_iter().find(|(command, _)| *command == value).unwrap_or(COMMANDS[0]);
+    })];
     if node_count(draft.command) > 0 {
-        let fill = |draft: &mut Draft, name| draft.node = name;
-        fields.push(field(store, state, ("versus-node", "versus.node"), candidates(), &draft.node, fill));
+        fields.push(field("versus-node", "versus.node", candidates(), &draft.node, |draft, name| draft.node = name));
     }
     if node_count(draft.command) > 1 {
         let fill = |draft: &mut Draft, name| draft.other = name;
-        fields.push(field(store, state, ("versus-other", "versus.other"), candidates(), &draft.other, fill));
+        fields.push(field("versus-other", "versus.other", candidates(), &draft.other, fill));
     }
     fields
 }
@@ -169,14 +129,9 @@ pub(super) fn CommandForm() -> Html {
     let error = use_state_eq(|| None::<SessionError>);
     let nodes = Nodes::of(store);
     let draft = with_valid_nodes((*state).clone(), &nodes);
-    let onclick = {
-        let text = statement(&draft, &nodes);
-        let error = error.setter();
-        store.callback(move |store, _: MouseEvent| {
-            let edit = EditCommand::Statement(text.clone());
-            error.set(store.try_apply(Command::Edit(edit)).err());
-        })
-    };
+    let edit = EditCommand::Statement(statement(&draft, &nodes));
+    let setter = error.setter();
+    let onclick = store.callback(move |store, _| setter.set(store.try_apply(Command::Edit(edit.clone())).err()));
     let problem = error.as_ref().map(|problem| store.text(&problem.text));
     let is_possible = draft.command != "cut" || draft.node != draft.other;
     html! {

@@ -4,30 +4,28 @@
 //! shortcuts, links and the embedding API need no special case. Each cluster view has its own store, which shares its
 //! run with the comparison and follows the page's clock.
 
-mod cap;
 mod command_form;
-mod exit;
 mod metrics;
-mod picker;
 mod results;
 mod sides;
 
-use crate::i18n::milliseconds;
+use crate::app::autosave::decode;
+use crate::panels::feed::event_button;
 use crate::store::action::Action;
 use crate::store::pace::shows_steps;
 use crate::store::view::{SPEED_DEFAULT, SPEED_FOR_LONG_RUNS};
 use crate::store::{Dialog, Store, ViewChange};
-use crate::ui::elements::{aria_bool, button, row_button, subtitle};
-use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
+use crate::ui::elements::{aria_bool, button, dialog_button, subtitle, toggle_button};
+use crate::ui::hooks::{Watch, state_setter, use_font_scale, use_size, use_store};
 use crate::ui::lazy::{LazyId, lazy};
 use command_form::CommandForm;
 use consistory_kernel::Time;
 use consistory_scene::Text;
-use consistory_session::comparison::{ComparisonRun, Measurement, ResultRow, SharedSession};
-use consistory_session::{Command, Topics};
+use consistory_session::comparison::{ComparedRun, ComparisonRun, Measurement, ResultRow};
+use consistory_session::{Command, Session, Topics};
 use metrics::{is_checking, metrics_table, use_measurements};
 use sides::Side;
-use std::rc::Rc;
+use web_sys::Storage;
 use yew::prelude::*;
 
 /// The least width of a system's column, and the least height of the view, for cluster views above the results. In
@@ -47,25 +45,6 @@ const SINGLE_COLUMNS_MAX: usize = 4;
 /// The most systems whose rows in the table of results have room for their trade-offs.
 const TABLE_TRADE_OFFS_MAX: usize = 3;
 
-/// A participant's name and session, and the number of scripted commands that it skips.
-struct EntryInfo {
-    name: Text,
-    session: SharedSession,
-    left_out: usize,
-}
-
-fn entry_infos(store: &Store) -> Vec<EntryInfo> {
-    store.read(|session| {
-        let Some(comparison) = session.as_contest() else { return Vec::new() };
-        let infos = comparison.entries().iter().map(|entry| EntryInfo {
-            name: entry.name.clone(),
-            session: Rc::clone(&entry.session),
-            left_out: entry.left_out,
-        });
-        infos.collect()
-    })
-}
-
 /// The runs of a comparison, side by side.
 #[component]
 pub(crate) fn ComparisonView() -> Html {
@@ -75,13 +54,13 @@ pub(crate) fn ComparisonView() -> Html {
     let size @ (width, height) = use_size(&root);
     let scale = use_font_scale(size);
     let is_expanded = use_state(|| false);
-    let (shown, on_pick) = picker::use_shown_system(store);
+    let (shown, on_pick) = use_shown_system(store);
     let (measurements, checked) = use_measurements(store);
-    let entries = entry_infos(store);
+    // The number of scripted commands that each run skips.
+    let left_out: Vec<usize> = store.read(|session| entries(session).iter().map(|entry| entry.left_out).collect());
     let sides = use_memo(store.run_id(), |_| {
-        let side =
-            |(index, entry): (usize, &EntryInfo)| Side::new(store, index, entry.name.clone(), entry.session.clone());
-        entries.iter().enumerate().map(side).collect::<Vec<_>>()
+        let side = |(index, entry): (usize, &ComparedRun)| Side::new(store, index, entry);
+        store.read(|session| entries(session).iter().enumerate().map(side).collect::<Vec<_>>())
     });
     let diagram_width = *use_memo(store.run_id(), |_| sides.iter().map(Side::least_width).fold(0.0, f64::max));
 
@@ -97,19 +76,15 @@ pub(crate) fn ComparisonView() -> Html {
         }
     });
 
-    use_effect_with(store.clone(), exit::keep_earlier_run);
+    use_effect_with(store.clone(), keep_earlier_run);
 
     // Escape clears the selection in every run.
-    let onkeydown = {
-        let sides = sides.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Escape" {
-                for side in sides.iter() {
-                    side.store().update_view(ViewChange::Select(None));
-                }
-            }
-        })
-    };
+    let selectable = sides.clone();
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            selectable.iter().for_each(|side| side.store.update_view(ViewChange::Select(None)));
+        }
+    });
     let results = store.read(|session| {
         let comparison = session.as_contest();
         comparison.map(|comparison| comparison.results(&measurements, &|text| store.text(text))).unwrap_or_default()
@@ -129,8 +104,8 @@ pub(crate) fn ComparisonView() -> Html {
     let stages = || {
         html! {
             <div class={classes!("versus-stages", (has_columns && column_width < NARROW_WIDTH).then_some("versus-narrow"))}>
-                for (index, (side, entry)) in sides.iter().zip(&entries).enumerate() {
-                    { side.view(store, index, entry.left_out, in_heads.get(index), false) }
+                for (index, (side, left_out)) in sides.iter().zip(&left_out).enumerate() {
+                    { side.view(store, index, *left_out, in_heads.get(index), false) }
                 }
             </div>
         }
@@ -141,8 +116,8 @@ pub(crate) fn ComparisonView() -> Html {
     let overview = if has_viewer {
         html! { <div class="versus-viewed">{ lazy(LazyId::NodeView) }{ stages() }</div> }
     } else if is_single && let Some(side) = sides.get(shown) {
-        let run = side.view(store, shown, entries[shown].left_out, trade_offs.get(shown), true);
-        single(store, [run, picker::picker(store, &measurements, shown, &on_pick)], &measurements, &results, is_busy)
+        let run = side.view(store, shown, left_out[shown], trade_offs.get(shown), true);
+        single(store, [run, picker(store, &measurements, shown, &on_pick)], &measurements, &results, is_busy)
     } else if has_columns {
         html! { <div class="versus-columns">{ head }{ stages() }{ results::in_columns(store, &measurements, &results, is_busy) }</div> }
     } else {
@@ -171,6 +146,11 @@ pub(crate) fn ComparisonView() -> Html {
     }
 }
 
+/// Returns the runs of a comparison. A single run has none.
+fn entries(session: &dyn Session) -> &[ComparedRun] {
+    session.as_contest().map_or(&[], ComparisonRun::entries)
+}
+
 /// Renders one system's cluster view and the buttons that choose it, above the results of all.
 fn single(store: &Store, [run, picker]: [Html; 2], systems: &[Measurement], rows: &[ResultRow], is_busy: bool) -> Html {
     let discussed = rows.iter().filter(|row| row.is_discussed).count().max(1);
@@ -192,18 +172,17 @@ fn single(store: &Store, [run, picker]: [Html; 2], systems: &[Measurement], rows
 }
 
 fn title(store: &Store) -> String {
-    store
-        .read(|session| session.story().title)
-        .map_or_else(|| store.word("versus.untitled"), |title| store.text(&title))
+    let title = store.read(|session| session.story().title);
+    title.map_or_else(|| store.word("versus.untitled"), |title| store.text(&title))
 }
 
 fn head(store: &Store) -> Html {
     html! {
         <div class="versus-head">
             <h1 class="versus-title">{ title(store) }</h1>
-            { button(store, "button button-small", "header.request", store.action(ViewChange::Open(Dialog::Request))) }
-            { button(store, "button button-small", "versus.open", store.action(ViewChange::Open(Dialog::Comparison))) }
-            { button(store, "button button-small", "versus.back", store.callback(|store, _| exit::exit(store))) }
+            { dialog_button(store, "button button-small", "header.request", Dialog::Request) }
+            { dialog_button(store, "button button-small", "versus.open", Dialog::Comparison) }
+            { button(store, "button button-small", "versus.back", store.callback(|store, _| exit(store))) }
             // Where playback pauses at each step, the summary and the current step are above the timeline.
             <p class="versus-summary">{ for introduction(store).map(|text| store.text(&text)) }</p>
         </div>
@@ -221,8 +200,7 @@ fn introduction(store: &Store) -> Option<Text> {
 fn embedded_head(store: &Store, is_expanded: Option<&UseStateHandle<bool>>) -> Html {
     let toggle = is_expanded.map(|is_expanded| {
         let is_on = **is_expanded;
-        let setter = is_expanded.setter();
-        let onclick = Callback::from(move |_| setter.set(!is_on));
+        let onclick = state_setter(is_expanded, move |_: MouseEvent| !is_on);
         html! {
             <button type="button" class="button button-small" aria-expanded={aria_bool(is_on)} {onclick}>
                 { store.word("versus.views") }
@@ -244,14 +222,8 @@ fn Script() -> Html {
         scripted.map(|command| (command.at, command.statement.clone())).collect()
     });
     let line = |(at, statement): &(Time, String)| {
-        let content = html! {
-            <>
-                <span class="event-time">{ milliseconds(store.language(), *at) }</span>
-                <code class="versus-statement">{ statement.clone() }</code>
-            </>
-        };
-        let go = store.action(Action::Navigate(Command::Seek { to: *at }));
-        row_button("line-button event-button", Some(store.word("feed.go")), None, content, go)
+        let content = html! { <code class="versus-statement">{ statement }</code> };
+        event_button(store, *at, content, store.action(Action::Navigate(Command::Seek { to: *at })))
     };
     html! {
         <>
@@ -265,5 +237,59 @@ fn Script() -> Html {
                 <p class="empty">{ store.word("versus.script-empty") }</p>
             }
         </>
+    }
+}
+
+/// The key in the tab's session storage of the run from before the comparison. Unlike Undo, it survives a reload.
+const STORAGE_KEY: &str = "consistory.before-comparison";
+
+fn storage() -> Option<Storage> {
+    web_sys::window()?.session_storage().ok()?
+}
+
+/// Keeps the run from before the comparison for the case of a reload.
+fn keep_earlier_run(store: &Store) {
+    if let Some((text, storage)) = store.run_before_comparison().zip(storage()) {
+        // If storage is full, the browser's Back button still leads to the run.
+        let _ = storage.set_item(STORAGE_KEY, &text);
+    }
+}
+
+/// Returns to the run from before the comparison. If there was none, opens the protocol of the first system.
+fn exit(store: &Store) {
+    if store.undo_comparison() {
+        return;
+    }
+    let kept = storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok()?);
+    let text = kept.unwrap_or_else(|| format!("#/p/{}", store.read(|session| session.protocol())));
+    store.open_when_loaded(
+        move |store| decode(&text).map(|opened| store.show_run(opened)),
+        |store, opened| opened.unwrap_or_else(|problem| store.show_problem(problem)),
+    );
+}
+
+/// Returns the index of the system to show, and a callback that picks another until the walkthrough's next step.
+#[hook]
+fn use_shown_system(store: &Store) -> (usize, Callback<usize>) {
+    let shown = use_state_eq(|| 0);
+    let step = store.read(|session| session.current_step());
+    let discussed = store.read(|session| session.as_contest()?.discussed_system(&|text| store.text(text)));
+    use_effect_with((store.run_id(), shown.setter()), |(_, shown)| shown.set(0));
+    use_effect_with((store.run_id(), step, shown.setter()), move |(.., shown)| {
+        if let Some(discussed) = discussed {
+            shown.set(discussed);
+        }
+    });
+    (*shown, Callback::from(move |index| shown.set(index)))
+}
+
+/// Renders a button for each system. Above results in columns, the buttons are also their headings.
+fn picker(store: &Store, systems: &[Measurement], shown: usize, on_pick: &Callback<usize>) -> Html {
+    html! {
+        <div class="versus-picker" role="group" aria-label={store.word("versus.system")}>
+            for (index, system) in systems.iter().enumerate() {
+                { toggle_button("button", store.text(&system.name), index == shown, on_pick.reform(move |_| index)) }
+            }
+        </div>
     }
 }

@@ -95,10 +95,8 @@ pub(super) fn in_rows(
     rows: &[ResultRow],
     is_busy: bool,
 ) -> Html {
-    let scenes: Vec<_> = store.read(|session| {
-        let entries = session.as_contest().map(|comparison| comparison.entries().iter());
-        entries.into_iter().flatten().map(|entry| entry.session.borrow().scene()).collect()
-    });
+    let scenes: Vec<_> =
+        store.read(|session| super::entries(session).iter().map(|entry| entry.session.borrow().scene()).collect());
     html! {
         <table key="rows" class={classes!("results", "results-rows", focused(rows))} aria-label={store.word("versus.results")} aria-busy={aria_bool(is_busy)}>
             <thead>

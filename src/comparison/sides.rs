@@ -9,7 +9,7 @@ use crate::store::{EditHandler, Store, ViewChange};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::figure::Figure;
 use consistory_scene::{Text, text};
-use consistory_session::comparison::{SharedSession, TradeOff};
+use consistory_session::comparison::{ComparedRun, TradeOff};
 use consistory_session::sandbox::Takeover;
 use consistory_session::{EditCommand, Selection, Topics, ViewState, codec};
 use std::cell::Cell;
@@ -20,32 +20,23 @@ use yew::prelude::*;
 /// A participant's run, with its own store.
 pub(super) struct Side {
     name: Text,
-    store: Store,
+    pub(super) store: Store,
     _subscriptions: [Subscription; 5],
 }
 
 impl Side {
     /// Creates the side for the run at `index` in the comparison. Its store follows `leader`.
-    pub(super) fn new(leader: &Store, index: usize, name: Text, session: SharedSession) -> Self {
-        let store = Store::following(leader, session, edit_handler(leader, index));
+    pub(super) fn new(leader: &Store, index: usize, run: &ComparedRun) -> Self {
+        let store = Store::following(leader, run.session.clone(), edit_handler(leader, index));
+        let (for_frames, for_ticks) = (store.clone(), store.clone());
         let subscriptions = [
             follow_topics(leader, &store),
             follow_settings(leader, &store),
             forward_dialogs(leader, &store),
-            {
-                let follower = store.clone();
-                leader.clock().subscribe_frames(move |now| follower.clock().notify_frame(now))
-            },
-            {
-                let follower = store.clone();
-                leader.clock().subscribe_ticks(move |now| follower.clock().notify_tick(now))
-            },
+            leader.clock().subscribe_frames(move |now| for_frames.clock().notify_frame(now)),
+            leader.clock().subscribe_ticks(move |now| for_ticks.clock().notify_tick(now)),
         ];
-        Self { name, store, _subscriptions: subscriptions }
-    }
-
-    pub(super) fn store(&self) -> &Store {
-        &self.store
+        Self { name: run.name.clone(), store, _subscriptions: subscriptions }
     }
 
     /// Returns the width that this side's diagram needs, in unscaled CSS pixels.
@@ -176,9 +167,8 @@ fn forward_dialogs(leader: &Store, follower: &Store) -> Subscription {
         let (dialog, selection) = follower.read_view(|view| (view.dialog, view.selection));
         let Some(dialog) = dialog else { return };
         follower.update_view(ViewChange::CloseDialog);
-        leader.update_view(ViewChange::Select(
-            selection.and_then(|selection| same_process(&follower, &leader, selection)),
-        ));
+        let selection = selection.and_then(|selection| same_process(&follower, &leader, selection));
+        leader.update_view(ViewChange::Select(selection));
         leader.update_view(ViewChange::Open(dialog));
     })
 }

@@ -3,28 +3,26 @@
 use super::current_address;
 use super::document::load_protocols;
 use super::layout::Page;
-use super::markup::out_of;
+use super::markup::{choice_field, out_of};
 use super::quiz::topic_choices;
-use crate::browser::cancellation::CancelOnDrop;
+use crate::browser::cancellation::{CancelOnDrop, CancellationToken};
 use crate::browser::files::download;
 use crate::i18n::{self, count};
 use crate::store::Store;
-use crate::ui::form::{choices, input_value, label, primary_button};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::form::{input_value, primary_button};
+use crate::ui::hooks::{Watch, state_setter, use_store};
 use consistory_course::Address;
 use consistory_course::bank::Bank;
 use consistory_course::exercise::Topic;
 use consistory_scene::{Text, text};
 use consistory_session::{Session, SessionError};
 use gloo_timers::future::TimeoutFuture;
-use std::ops::ControlFlow;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The choices for how many questions (variants) are generated for each topic.
 const VARIANTS: [usize; 5] = [5, 10, Bank::VARIANTS_DEFAULT, 50, Bank::VARIANTS_MAX];
 
-/// The state of the download.
 #[derive(Clone, PartialEq)]
 enum Status {
     Idle,
@@ -53,39 +51,20 @@ pub(crate) fn BankForm() -> Html {
         let status = status.setter();
         move |store, _| {
             status.set(Status::Running { done: 0, total: ids.len() * variants });
-            let seed = js_sys::Math::random().to_string();
-            let bank = Bank::new(&ids, variants, &seed);
-            let store = store.clone();
-            let status = status.clone();
-            let token = token.clone();
+            let bank = Bank::new(&ids, variants, &js_sys::Math::random().to_string());
+            let (store, status, token) = (store.clone(), status.clone(), token.clone());
             spawn_local(async move {
-                let report = |progress| {
-                    if token.is_cancelled() {
-                        return ControlFlow::Break(());
-                    }
-                    status.set(progress);
-                    ControlFlow::Continue(())
-                };
-                let saved = match bank {
-                    Ok(bank) => save(&store, bank, &report).await,
-                    Err(problem) => Err(problem),
-                };
-                status.set(saved.unwrap_or_else(Status::Failed));
+                let saved = async { save(&store, bank?, &status, &token).await };
+                status.set(saved.await.unwrap_or_else(Status::Failed));
             });
         }
     });
-    let on_variants = Callback::from({
-        let variants = variants.setter();
-        move |event: Event| variants.set(input_value(&event).parse().unwrap_or(Bank::VARIANTS_DEFAULT))
-    });
-    // Each choice is a value and its label.
-    let variant_choices = VARIANTS.iter().map(|number| (number.to_string(), number.to_string())).collect();
+    let on_variants = state_setter(&variants, |event| input_value(&event).parse().unwrap_or(Bank::VARIANTS_DEFAULT));
+    let list = VARIANTS.iter().map(|number| (number.to_string(), number.to_string())).collect();
+    let chosen = variants.to_string();
     let message = match &*status {
         Status::Idle => String::new(),
-        Status::Running { done, total } => {
-            let current_question = (done + 1).min(*total);
-            out_of(store, "course.bank.running", current_question, *total)
-        }
+        Status::Running { done, total } => out_of(store, "course.bank.running", (done + 1).min(*total), *total),
         Status::Failed(problem) => store.problem_text(problem),
         Status::Done(total) => store.text(&text!("course.bank.done", count = count(*total))),
     };
@@ -95,10 +74,7 @@ pub(crate) fn BankForm() -> Html {
         <Page title={store.word("course.bank")}>
             <p class="course-lead">{ store.word("course.bank-says") }</p>
             { topic_choices(store, &topics) }
-            <div class="course-field">
-                { label(store, "", "course-variants", "course.bank.variants") }
-                { choices(Some("course-variants".to_owned()), None, variant_choices, &variants.to_string(), on_variants) }
-            </div>
+            { choice_field(store, ["course-variants", "course.bank.variants"], list, &chosen, on_variants) }
             <div class="actions">
                 { primary_button(store, "course.bank.download", can_download, None, start) }
                 <span role="status" aria-busy={is_running.then_some("true")}>{ message }</span>
@@ -112,18 +88,15 @@ pub(crate) fn BankForm() -> Html {
 fn topics_in_address(store: &Store) -> Option<Vec<Topic>> {
     let Address::Bank(address) = current_address(store)? else { return None };
     // This bank is created only to parse the topics, so the number of variants and the seed do not matter.
-    let variants = 1;
-    let seed = "";
-    let bank = Bank::new(&address.topics, variants, seed).ok()?;
-    Some(bank.topics().to_vec())
+    Some(Bank::new(&address.topics, 1, "").ok()?.topics().to_vec())
 }
 
-/// Writes the questions, yielding to the browser after each, and downloads the file. `report` gets the progress, and
-/// cancels the download by returning `Break`.
+/// Writes the questions, yielding to the browser after each, and downloads the file. `status` gets the progress.
 async fn save(
     store: &Store,
     mut bank: Bank,
-    report: &dyn Fn(Status) -> ControlFlow<()>,
+    status: &UseStateSetter<Status>,
+    token: &CancellationToken,
 ) -> Result<Status, SessionError> {
     let protocols: Vec<_> = bank.topics().iter().map(|topic| topic.protocol()).collect();
     load_protocols(store, &protocols).await?;
@@ -133,10 +106,11 @@ async fn save(
         i18n::text(language, &process_names, text)
     };
     while bank.advance(&translate)?.is_some() {
-        let (done, total) = bank.progress();
-        if report(Status::Running { done, total }).is_break() {
+        if token.is_cancelled() {
             return Ok(Status::Idle);
         }
+        let (done, total) = bank.progress();
+        status.set(Status::Running { done, total });
         TimeoutFuture::new(0).await;
     }
     let (written, _total) = bank.progress();

@@ -17,7 +17,6 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Url;
 use yew::prelude::*;
 
-/// The properties of [`DocumentPage`].
 #[derive(PartialEq, Properties)]
 pub(super) struct DocumentProps {
     pub(super) origin: Origin,
@@ -31,7 +30,6 @@ pub(super) struct DocumentProps {
     pub(super) is_essay: bool,
 }
 
-/// The page of a document.
 #[component]
 pub(super) fn DocumentPage(props: &DocumentProps) -> Html {
     let store = &use_store(Watch::SETTINGS);

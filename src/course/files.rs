@@ -3,11 +3,12 @@
 use crate::browser::dropped;
 use crate::browser::files::{read, size_of};
 use crate::store::Store;
+use crate::ui::form::take_files;
 use consistory_course::Document;
 use consistory_scene::Text;
 use consistory_session::SessionError;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{File, HtmlInputElement};
+use web_sys::File;
 use yew::prelude::*;
 
 /// A file's name and content, or the reason why it was not read.
@@ -55,22 +56,21 @@ impl Picker {
             return self.on_file.emit(Err((self.too_large)()));
         }
         let on_file = self.on_file.clone();
-        spawn_local(async move {
-            let bytes = read(&file).await.ok_or_else(|| SessionError::new(Text::key("own.unreadable")));
-            on_file.emit(bytes.map(|bytes| (file.name(), bytes)));
-        });
+        spawn_local(async move { on_file.emit(read_file(&file).await.map(|bytes| (file.name(), bytes))) });
     }
+}
+
+pub(crate) async fn read_file(file: &File) -> Result<Vec<u8>, SessionError> {
+    read(file).await.ok_or_else(|| SessionError::new(Text::key("own.unreadable")))
 }
 
 /// Renders a button that opens the browser's dialog for one file, or for `multiple` ones.
 pub(crate) fn file_button(store: &Store, title: &'static str, multiple: bool, on_files: Callback<Vec<File>>) -> Html {
     let onchange = Callback::from(move |event: Event| {
-        let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
-        if let Some(files) = input.files().as_ref().and_then(dropped::files_of) {
+        let files = take_files(&event);
+        if !files.is_empty() {
             on_files.emit(files);
         }
-        // The same file can then be chosen again after it has been edited.
-        input.set_value("");
     });
     html! { <label class="button course-file">{ store.word(title) }<input type="file" {multiple} {onchange} /></label> }
 }

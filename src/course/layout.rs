@@ -1,21 +1,21 @@
 //! The two layouts of the course: a panel beside a run, and a page of text.
 
 use super::assignment::AssignmentBar;
-use super::illustration::IllustrationView;
-use super::markup::{link, problem_list};
+use super::markup::{problem_list, word_link};
 use crate::app::header::{Content, Header};
 use crate::app::side::SidePanel;
 use crate::app::stage_corner;
 use crate::browser::focus;
-use crate::cluster::cluster_view;
+use crate::cluster::{cluster_view, item};
 use crate::panels::history::Operations;
 use crate::store::view::Detail;
 use crate::store::{Layout, Store, ViewChange};
 use crate::timeline::TimelineBar;
 use crate::ui::elements::{button, empty, text_button};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, state_updater, use_font_scale, use_size, use_store};
 use crate::ui::lazy::chosen_settings;
-use consistory_course::Address;
+use consistory_course::{Address, Illustration};
+use consistory_scene::figure::Vocabulary;
 use consistory_session::{SessionError, Topics};
 use web_sys::Element;
 use yew::prelude::*;
@@ -55,10 +55,7 @@ pub(super) fn Study(props: &LayoutProps) -> Html {
     // A comparison is still open until the course has replaced it.
     let has_run = store.read(|session| session.as_contest().is_none());
     let is_enlarged = use_state_eq(|| false);
-    let enlarge = Callback::from({
-        let is_enlarged = is_enlarged.clone();
-        move |_| is_enlarged.set(!*is_enlarged)
-    });
+    let enlarge = state_updater(&is_enlarged, |is_enlarged, _| *is_enlarged = !*is_enlarged);
     let size = if *is_enlarged { "course.smaller" } else { "course.larger" };
     html! {
         <div class={classes!(layout_classes(store), "course-study", (detail == Detail::Cards).then_some("course-cards"), (detail == Detail::Absent).then_some("course-without-stage"), is_enlarged.then_some("course-enlarged"), props.class)}>
@@ -122,7 +119,7 @@ pub(super) fn problem_page(store: &Store, problems: &[SessionError], retry: Opti
             <div role="alert">{ problem_list(store, problems, None) }</div>
             <div class="actions">
                 { retry.map(|retry| button(store, "button button-primary", "notice.retry", retry)) }
-                { link(store, "button", &Address::Overview, store.word("course.to-overview").into()) }
+                { word_link(store, "button", &Address::Overview, "course.to-overview") }
             </div>
         </Page>
     }
@@ -138,7 +135,6 @@ pub(crate) fn layout_classes(store: &Store) -> Classes {
     classes!("app", layout, "course", store.settings().embedded.then_some("course-embedded"))
 }
 
-/// Sets the title of the document.
 #[hook]
 pub(crate) fn use_title(title: &str) {
     use_effect_with(title.to_owned(), |title| {
@@ -156,11 +152,8 @@ pub(super) fn use_heading_focus<T: PartialEq + 'static>(store: &Store, content: 
     let node = heading.clone();
     let is_embedded = store.settings().embedded;
     use_effect_with(content, move |_| {
-        let (Some(heading), Some(document)) =
-            (node.cast::<Element>(), web_sys::window().and_then(|window| window.document()))
-        else {
-            return;
-        };
+        let Some(heading) = node.cast::<Element>() else { return };
+        let Some(document) = heading.owner_document() else { return };
         let is_typing = document.active_element().is_some_and(|element| element.matches("textarea").unwrap_or(false));
         if !is_typing && (!is_embedded || document.has_focus().unwrap_or(false)) {
             focus::set(Some(heading.clone()));
@@ -192,9 +185,40 @@ pub(super) fn use_reveal<T: PartialEq + 'static>(content: Option<T>) -> NodeRef 
 /// Scrolls an element to the top of the panel, as far as that goes. `scrollIntoView` would also scroll a host page.
 pub(super) fn reveal(element: &Element) {
     if let Ok(Some(panel)) = element.closest(SCROLLER) {
-        panel.scroll_by_with_x_and_y(
-            0.0,
-            element.get_bounding_client_rect().top() - panel.get_bounding_client_rect().top(),
-        );
+        let distance = element.get_bounding_client_rect().top() - panel.get_bounding_client_rect().top();
+        panel.scroll_by_with_x_and_y(0.0, distance);
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct IllustrationProps {
+    illustration: Illustration,
+}
+
+/// The figure that a step shows in place of a run. It is enlarged to fill the view. In a view that is too small it
+/// scrolls, so that its text stays legible.
+#[component]
+fn IllustrationView(IllustrationProps { illustration }: &IllustrationProps) -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    // The vocabulary links words in the lesson's text to the nodes of a run. No run is shown here, so it is cleared.
+    use_effect_with(store.clone(), |store| store.pointing().set_vocabulary(Vocabulary::default()));
+    let node = use_node_ref();
+    let size = use_size(&node);
+    let (width, _height) = size;
+    let scale = use_font_scale(size);
+    let schematic = illustration.draw(f64::from(width) / scale, &|text| store.text(text));
+    let view_box = format!("0 0 {:.0} {:.0}", schematic.width, schematic.height);
+    let style = format!("min-width:{:.0}px;min-height:{:.0}px", schematic.width * scale, schematic.height * scale);
+    let is_measured = width > 0;
+    let is_dimmed = false;
+    html! {
+        <div ref={node} class="course-illustration" tabindex="0" role="figure" aria-label={store.text(&illustration.title())}>
+            if is_measured {
+                <svg viewBox={view_box} ~style={style} aria-hidden="true" focusable="false">
+                    { schematic.drawing.items.iter().map(|part| item(part, is_dimmed, None)).collect::<Html>() }
+                </svg>
+            }
+            <p class="sr-only drawing-text">{ schematic.drawing.description.join("\n") }</p>
+        </div>
     }
 }

@@ -2,7 +2,7 @@
 
 use super::controls::{self, use_task_checks};
 use super::layout::{use_heading_focus, use_reveal};
-use super::markup::{inline, link, out_of, prose, question_button, second_view, stepper};
+use super::markup::{banner, inline, out_of, prose, question_button, second_view, stepper, word_link};
 use super::player::{Opening, Phase, Player, free_play, use_player};
 use super::print::use_handout;
 use super::progress::{Record, use_record};
@@ -13,13 +13,12 @@ use crate::store::Store;
 use crate::ui::elements::button;
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::lazy::{LazyId, lazy};
-use consistory_course::{Address, Lesson, LessonRecord, Origin};
+use consistory_course::{Address, Lesson, LessonRecord, Origin, Step};
 use consistory_lab::experiments::Address as Sweep;
 use consistory_session::Topics;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The properties of [`LessonView`].
 #[derive(PartialEq, Properties)]
 pub(super) struct LessonProps {
     pub(super) lesson: Rc<Lesson>,
@@ -32,14 +31,13 @@ pub(super) struct LessonProps {
     pub(super) on_step: Callback<(usize, bool)>,
 }
 
-/// The panel of a lesson.
 #[component]
 pub(super) fn LessonView(props: &LessonProps) -> Html {
     let store = &use_store(Watch::topics(Topics::PARAMETERS));
     let LessonProps { lesson, address, step: index, on_step } = props;
     let index = *index;
     let step = &lesson.steps[index];
-    let record = use_record(store, address.clone(), |progress| &mut progress.lessons);
+    let record = use_record(store, address.as_ref().map(Address::key), |progress| &mut progress.lessons);
     // The index of the step that has just been answered.
     let just_answered = use_mut_ref(|| None);
     // The step and the option whose explanation was last asked for.
@@ -94,15 +92,13 @@ pub(super) fn LessonView(props: &LessonProps) -> Html {
         }
     });
     let go = on_step.reform(|index| (index, true));
-    let steps = lesson
-        .steps
-        .iter()
-        .enumerate()
-        .map(|(index, step)| (step.title.clone(), step_result(lesson, &recorded, index)));
+    let step_state = |(index, step): (usize, &Step)| (step.title.clone(), step_result(lesson, &recorded, index));
+    let steps = lesson.steps.iter().enumerate().map(step_state);
     let is_settled = step.question.is_none() || explained_option.is_some();
     let settled_question = if is_settled { step.question.as_ref() } else { None };
     let sweeps: &[Sweep] = if is_settled { &step.sweeps } else { &[] };
     let has_run = step.staging.has_run();
+    let skip = button(store, "button button-small", "course.skip", player.reopen_at_end.clone());
     html! {
         <>
             <article class="course-article">
@@ -155,10 +151,7 @@ pub(super) fn LessonView(props: &LessonProps) -> Html {
             </article>
             <div class="course-footer">
                 if is_watching {
-                    <div class="course-banner" role="status">
-                        <span>{ store.word("course.watch") }</span>
-                        { button(store, "button button-small", "course.skip", player.reopen_at_end.clone()) }
-                    </div>
+                    { banner(Some("status"), store.word("course.watch"), skip) }
                 }
                 { has_run.then(|| player.banner(store, "course.back-to-lesson")) }
                 { navigation(store, has_run.then_some(&player), (index, lesson.steps.len()), chosen.is_some(), is_settled, &go) }
@@ -171,7 +164,7 @@ pub(super) fn LessonView(props: &LessonProps) -> Html {
 fn essay_link(store: &Store, props: &LessonProps) -> Option<Html> {
     let Some(Address::Document(origin, _)) = &props.address else { return None };
     let step = (props.step > 0).then(|| props.lesson.steps[props.step].id.clone());
-    let link = link(store, "", &Address::Essay(origin.clone(), step), store.word("course.essay.as-page").into());
+    let link = word_link(store, "", &Address::Essay(origin.clone(), step), "course.essay.as-page");
     (!super::keeps_best_score(store)).then(|| html! { <p class="course-details">{ link }</p> })
 }
 
@@ -210,14 +203,8 @@ fn retake_offer(store: &Store, props: &LessonProps, record: &Record<LessonRecord
     let result = record.get().score(&props.lesson);
     let is_first = props.step == 0 && props.lesson.steps.len() > 1;
     let can_improve = result.is_complete && result.points < result.max && super::keeps_best_score(store);
-    (is_first && can_improve).then(|| {
-        html! {
-            <div class="course-banner">
-                <span>{ out_of(store, "course.score", result.points, result.max) }</span>
-                { button(store, "button button-small", "course.again", retake(props, record)) }
-            </div>
-        }
-    })
+    let again = button(store, "button button-small", "course.again", retake(props, record));
+    (is_first && can_improve).then(|| banner(None, out_of(store, "course.score", result.points, result.max), again))
 }
 
 /// Returns the callback that clears the answers and shows the first step.
@@ -259,7 +246,7 @@ pub(super) fn ending(store: &Store, props: &LessonProps, record: &Record<LessonR
                 if let Some(open) = recorded.next_step(lesson) {
                     { button(store, "button button-primary", "course.to-open-step", props.on_step.reform(move |_| (open, true))) }
                 } else if let Some(next) = next {
-                    { link(store, "button button-primary", &in_same_form(Origin::Lesson(next), None), store.word("course.next-lesson").into()) }
+                    { word_link(store, "button button-primary", &in_same_form(Origin::Lesson(next), None), "course.next-lesson") }
                 } else {
                     { onward }
                 }

@@ -2,11 +2,13 @@
 
 use super::layout::reveal;
 use crate::browser::{focus, url};
+use crate::dialogs::clipboard::CopyField;
 use crate::glossary::LinkedText;
 use crate::i18n::count;
 use crate::panels::history::Operations;
-use crate::store::{Dialog, Store, ViewChange};
+use crate::store::Store;
 use crate::ui::elements::{button, page_link};
+use crate::ui::form::{Choice, labelled_choices};
 use crate::ui::lazy::{LazyId, lazy};
 use consistory_course::{Address, Panel, Staging};
 use consistory_scene::{Text, text};
@@ -21,6 +23,11 @@ const PROBLEMS_MAX: usize = 20;
 /// Renders a link to a page of the course. It also works in an embed, which has no history of its own.
 pub(super) fn link(store: &Store, class: &'static str, address: &Address, content: Html) -> Html {
     link_to(store, class, address.to_string(), content)
+}
+
+/// Like [`link`], but labelled with the string of `title`.
+pub(super) fn word_link(store: &Store, class: &'static str, address: &Address, title: &'static str) -> Html {
+    link(store, class, address, store.word(title).into())
 }
 
 /// Like [`link`], but takes a URL fragment.
@@ -85,6 +92,37 @@ pub(super) fn feedback(is_good: bool, verdict: String, explanation: Html) -> Htm
     }
 }
 
+/// Renders a sentence with the buttons that respond to it.
+pub(super) fn banner(role: Option<&'static str>, text: String, buttons: Html) -> Html {
+    html! { <div class="course-banner" {role}><span>{ text }</span>{ buttons }</div> }
+}
+
+/// Renders content that is hidden until the user expands its title.
+pub(crate) fn collapsed(store: &Store, title: &'static str, content: Html) -> Html {
+    html! { <details class="course-details"><summary>{ store.word(title) }</summary>{ content }</details> }
+}
+
+/// Renders the link that a student hands in, with the button that copies it.
+pub(crate) fn submission_field(id: &'static str, note: String, value: String) -> Html {
+    html! { <CopyField {id} label="course.submission" rows=2 {note} {value} /> }
+}
+
+/// Renders a `<select>` with its label, as a field of a form.
+pub(super) fn choice_field(
+    store: &Store,
+    id_and_title: [&'static str; 2],
+    list: Vec<Choice>,
+    chosen: &str,
+    onchange: Callback<Event>,
+) -> Html {
+    html! { <div class="course-field">{ labelled_choices(store, id_and_title, list, chosen, onchange) }</div> }
+}
+
+/// Renders a problem that screen readers announce.
+pub(super) fn problem_alert(store: &Store, problem: &SessionError) -> Html {
+    html! { <div role="alert">{ problem_list(store, std::slice::from_ref(problem), None) }</div> }
+}
+
 /// Renders problems with their lines. With `on_line`, each of those is a button.
 pub(super) fn problem_list(store: &Store, problems: &[SessionError], on_line: Option<&Callback<u32>>) -> Html {
     let item = |problem: &SessionError| {
@@ -118,12 +156,6 @@ pub(super) fn second_view(staging: &Staging) -> Html {
         _ => return Html::default(),
     };
     html! { <div class="course-view">{ view }</div> }
-}
-
-/// Renders the button that opens the dialog for faults or for requests.
-pub(super) fn dialog_button(store: &Store, dialog: Dialog) -> Html {
-    let title = if dialog == Dialog::Faults { "header.faults" } else { "header.request" };
-    button(store, "button", title, store.action(ViewChange::Open(dialog)))
 }
 
 /// Renders the button that scrolls to the question and focuses it. A small screen has no room for it below the text.
@@ -176,7 +208,6 @@ pub(super) fn stepper(
     }
 }
 
-/// Renders the descriptions of a run's actions.
-pub(super) fn action_list(store: &Store, actions: &[Text]) -> Html {
-    html! { <ul class="course-actions">{ for actions.iter().map(|action| html! { <li>{ store.text(action) }</li> }) }</ul> }
+pub(crate) fn text_list(store: &Store, class: &'static str, texts: &[Text]) -> Html {
+    html! { <ul {class}>for text in texts { <li>{ store.text(text) }</li> }</ul> }
 }

@@ -15,7 +15,6 @@ pub(super) fn typeset(markup: String) -> String {
     TYPESET.get().map(|typeset| typeset(&markup)).unwrap_or(markup)
 }
 
-/// Downloads the typesetter.
 pub(super) async fn load(store: &Store) {
     TYPESET.set((store.loader().math_typesetter)().await);
 }

@@ -13,14 +13,11 @@ mod essay;
 pub(crate) mod files;
 mod grading;
 mod host_state;
-mod illustration;
 pub(crate) mod layout;
 mod lesson;
 pub(crate) mod markup;
 mod math;
-mod offline;
 mod overview;
-mod package;
 mod player;
 mod print;
 pub(crate) mod program_item;
@@ -42,7 +39,6 @@ pub(crate) use programming::track;
 pub(crate) use remote::RemoteDocument;
 
 use crate::app::printing;
-use crate::browser::stylesheets;
 use crate::store::Store;
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::lazy::{LazyId, lazy};
@@ -109,17 +105,14 @@ fn install(store: &Store) {
 /// Adds those that the editor for programs uses too.
 pub(crate) fn install_shared() {
     static INSTALL: Once = Once::new();
-    INSTALL.call_once(|| {
-        [WORDS, consistory_programs::WORDS].into_iter().for_each(register_words);
-        // Fails only in browsers that are too old to start the page.
-        let _ = stylesheets::adopt(concat!(
-            include_str!("../../styles/course.css"),
-            include_str!("../../styles/course-paths.css"),
-            include_str!("../../styles/essay.css"),
-            include_str!("../../styles/question.css"),
-            include_str!("../../styles/formulas.css")
-        ));
-    });
+    const STYLES: &str = concat!(
+        include_str!("../../styles/course.css"),
+        include_str!("../../styles/course-paths.css"),
+        include_str!("../../styles/essay.css"),
+        include_str!("../../styles/question.css"),
+        include_str!("../../styles/formulas.css")
+    );
+    crate::ui::install(&INSTALL, &[WORDS, consistory_programs::WORDS], STYLES);
 }
 
 /// Returns the address of the page that is shown.

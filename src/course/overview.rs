@@ -2,13 +2,13 @@
 
 use super::challenge::level_key;
 use super::layout::Page;
-use super::markup::{inline, link, link_to, out_of};
+use super::markup::{inline, link, link_to, out_of, word_link};
 use super::quiz::practice;
 use super::transfer::Transfer;
 use super::{programming, progress};
 use crate::browser::url;
 use crate::store::Store;
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, state_updater, use_store};
 use crate::ui::lazy::{LazyId, Pictured, lazy};
 use consistory_course::exercise::Topic;
 use consistory_course::{Address, Assignment, CourseEntry, Document, LESSONS, Origin, Path, Progress, Quiz, Unit};
@@ -17,7 +17,6 @@ use consistory_scene::{Text, text};
 use consistory_session::words::args::plain;
 use yew::prelude::*;
 
-/// The properties of [`Overview`].
 #[derive(PartialEq, Properties)]
 pub(super) struct OverviewProps {
     /// The path that the address names. Without one, the learner's last choice is shown.
@@ -34,7 +33,6 @@ struct Standing {
     next: Option<&'static CourseEntry>,
 }
 
-/// The overview.
 #[component]
 pub(super) fn Overview(props: &OverviewProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
@@ -50,12 +48,9 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
         LESSONS.iter().filter(|entry| progress.has_completed(entry)).map(|entry| entry.id).collect();
     let next = path.lessons().find(|entry| !completed.contains(&entry.id));
     let standing = Standing { progress, completed, next };
-    let on_change = Callback::from({
-        let revision = revision.clone();
-        move |()| revision.set(*revision + 1)
-    });
+    let on_change = state_updater(&revision, |revision, ()| *revision += 1);
     let choice = |other: &'static Path| {
-        html! { <li aria-current={(other == path).then_some("true")}>{ link(store, "course-chip", &Address::Path(other), store.word(other.title).into()) }</li> }
+        html! { <li aria-current={(other == path).then_some("true")}>{ word_link(store, "course-chip", &Address::Path(other), other.title) }</li> }
     };
     let tools = tools();
     html! {
@@ -66,7 +61,7 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
             </p>
             <nav class="course-shortcuts" aria-label={store.word("course.lecturers")}>
                 <span>{ store.word("course.lecturers") }</span>
-                { for tools.iter().map(|tool| link(store, "", &tool.address, store.word(tool.title).into())) }
+                { for tools.iter().map(|tool| word_link(store, "", &tool.address, tool.title)) }
                 if let Some(manual) = url::manual() {
                     <a href={manual.replace("index.html", "docs/teaching.html")} target="_blank" rel="noopener">{ store.word("help.manual") }</a>
                 }
@@ -75,7 +70,7 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
             <p class="course-summary">{ store.word(path.summary) }</p>
             { standing.summary(store, path) }
             <div key={format!("{}{}", path.id, *revision)}>{ for path.units().map(|unit| standing.unit(store, path, &unit)) }</div>
-            <h2>{ link(store, "", &Address::Games, store.word("course.games").into()) }</h2>
+            <h2>{ word_link(store, "", &Address::Games, "course.games") }</h2>
             <p class="course-summary">{ store.word("course.games-says") }</p>
             <h2>{ store.word("course.programming") }</h2>
             <p class="course-summary">{ store.word("course.programming-says") }</p>
@@ -126,9 +121,7 @@ impl Standing {
 
     fn unit(&self, store: &Store, path: &Path, unit: &Unit) -> Html {
         let title = store.word(unit.title.unwrap_or(path.title));
-        let assign = |key| {
-            link(store, "button button-small", &Address::Assigning(unit.assignment(&title)), store.word(key).into())
-        };
+        let assign = |key| word_link(store, "button button-small", &Address::Assigning(unit.assignment(&title)), key);
         html! {
             <>
                 if unit.title.is_some() {
@@ -199,10 +192,8 @@ impl Standing {
     }
 }
 
-/// The properties of [`Practice`].
 #[derive(PartialEq, Properties)]
 pub(super) struct PracticeProps {
-    /// The lesson.
     pub(super) entry: &'static CourseEntry,
 }
 
@@ -229,12 +220,8 @@ pub(super) fn Practice(&PracticeProps { entry }: &PracticeProps) -> Html {
     });
     let exercise = |topic: &Topic| {
         let is_done = progress.quizzes.values().any(|record| record.solved.iter().any(|id| id == topic.id()));
-        chip(
-            Address::Quiz(practice(&Quiz::new(&[*topic], None))),
-            store.text(&topic.title()),
-            "course.exercise",
-            is_done,
-        )
+        let address = Address::Quiz(practice(&Quiz::new(&[*topic], None)));
+        chip(address, store.text(&topic.title()), "course.exercise", is_done)
     };
     html! {
         <ul class="course-chips" aria-label={store.word("course.practice")}>
@@ -253,7 +240,7 @@ struct Tool {
 
 impl Tool {
     fn render(&self, store: &Store) -> Html {
-        let link = link(store, "", &self.address, store.word(self.title).into());
+        let link = word_link(store, "", &self.address, self.title);
         html! { <li><h3>{ link }</h3><p>{ store.word(self.summary) }</p></li> }
     }
 }

@@ -1,10 +1,10 @@
 //! Plays the clips of a lesson or an exercise in the store, and notices when the learner departs from them.
 
-use super::markup::{dialog_button, problem_list};
+use super::markup::{banner, problem_alert};
 use crate::store::view::{Detail, SPEED_DEFAULT, SPEED_FOR_LONG_RUNS};
 use crate::store::viewer::Viewer;
 use crate::store::{Dialog, SPEEDS, Store, ViewChange};
-use crate::ui::elements::button;
+use crate::ui::elements::{button, dialog_button};
 use consistory_course::{Clip, End, Staging};
 use consistory_kernel::{BranchId, MS, Time};
 use consistory_session::{LiveRun, Opened, Session, SessionError, ViewState};
@@ -43,7 +43,6 @@ pub(super) enum Phase {
     Failed(SessionError),
 }
 
-/// The clip that the store shows.
 struct Shown {
     clip: Clip,
     start: Time,
@@ -113,23 +112,18 @@ pub(super) fn use_player(
         move |store, opening| {
             shown.take();
             match open(store, &clip, &staging, opening) {
-                Ok((start, end)) => drop(shown.replace(Some(Shown {
-                    clip: clip.clone(),
-                    start,
-                    end,
-                    version: version(store),
-                    has_ended: false,
-                }))),
+                Ok((start, end)) => {
+                    let version = version(store);
+                    shown.replace(Some(Shown { clip: clip.clone(), start, end, version, has_ended: false }));
+                }
                 Err(problem) => phase.set(Some((clip.clone(), Phase::Failed(problem)))),
             }
             wait_for_answer(store, &shown, is_open);
             observe(store, &shown, &phase);
         }
     });
-    use_effect_with((step, clip.clone(), staging.clone()), {
-        let open = open.clone();
-        move |_| open.emit(opening)
-    });
+    let open_first = open.clone();
+    use_effect_with((step, clip.clone(), staging.clone()), move |_| open_first.emit(opening));
     use_effect_with(is_open, {
         let (store, shown) = (store.clone(), shown.clone());
         move |is_open| wait_for_answer(&store, &shown, *is_open)
@@ -213,15 +207,11 @@ impl Player {
     /// Renders the notice of free play with the way back, or the reason why the clip does not open.
     pub(super) fn banner(&self, store: &Store, back: &'static str) -> Html {
         match &self.phase {
-            Phase::Free => html! {
-                <div class="course-banner" role="status">
-                    <span>{ store.word("course.free") }</span>
-                    { button(store, "button button-small button-primary", back, self.reopen_at_end.clone()) }
-                </div>
-            },
-            Phase::Failed(problem) => {
-                html! { <div role="alert">{ problem_list(store, std::slice::from_ref(problem), None) }</div> }
+            Phase::Free => {
+                let back = button(store, "button button-small button-primary", back, self.reopen_at_end.clone());
+                banner(Some("status"), store.word("course.free"), back)
             }
+            Phase::Failed(problem) => problem_alert(store, problem),
             Phase::Playing | Phase::Ended => Html::default(),
         }
     }
@@ -238,7 +228,10 @@ pub(super) fn free_play(store: &Store) -> Html {
         <details class="course-details">
             <summary>{ store.word("course.try") }</summary>
             <p class="note">{ store.word("course.try-how") }</p>
-            <div class="actions">{ dialog_button(store, Dialog::Faults) }{ dialog_button(store, Dialog::Request) }</div>
+            <div class="actions">
+                { dialog_button(store, "button", "header.faults", Dialog::Faults) }
+                { dialog_button(store, "button", "header.request", Dialog::Request) }
+            </div>
         </details>
     }
 }

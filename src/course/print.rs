@@ -71,7 +71,6 @@ pub(super) fn use_handout<F: Fn(&Store, &dyn Printer) -> String + 'static>(store
     });
 }
 
-/// Opens the browser's print dialog.
 pub(super) fn print() {
     // A sandbox may forbid this. The browser's own command still works there.
     let _ = web_sys::window().map(|window| window.print());

@@ -26,13 +26,11 @@ pub(crate) struct Assigned {
     pub(crate) is_in_assignment: bool,
     /// Whether a learning platform stores the program. `bar` warns if the program is too large to store.
     pub(crate) is_hosted: bool,
-    /// Whether the assignment allows hints.
     pub(crate) has_hints: bool,
     /// Called when the challenge's record has changed.
     pub(crate) on_change: Callback<()>,
 }
 
-/// The properties of [`ProgramItem`].
 #[derive(PartialEq, Properties)]
 pub(super) struct ProgramItemProps {
     pub(super) challenge: &'static Challenge,

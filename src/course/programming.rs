@@ -12,12 +12,8 @@ use yew::prelude::*;
 pub(crate) fn track(store: &Store) -> Html {
     let progress = progress::read(store);
     let numbered = |(number, challenge): (u32, &Challenge)| {
-        chip(
-            store,
-            &progress,
-            challenge,
-            html! { <span>{ format!("{number}. {}", store.word(challenge.title)) }</span> },
-        )
+        let label = html! { <span>{ format!("{number}. {}", store.word(challenge.title)) }</span> };
+        chip(store, &progress, challenge, label)
     };
     html! {
         <ul class="course-chips" aria-label={store.word("course.programming")}>

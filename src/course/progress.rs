@@ -2,13 +2,12 @@
 
 use crate::browser::storage;
 use crate::store::Store;
-use crate::ui::draft::delete_drafts;
-use consistory_course::{Address, Progress};
+use crate::ui::draft::{delete_drafts, storing_window};
+use consistory_course::Progress;
 use consistory_scene::Text;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use web_sys::Window;
 use yew::prelude::*;
 
 const STORAGE_KEY: &str = "consistory.course.progress";
@@ -16,11 +15,6 @@ const STORAGE_KEY: &str = "consistory.course.progress";
 thread_local! {
     /// The progress, if it could not be stored, and the reason.
     static UNSTORED: RefCell<Option<(Progress, Text)>> = const { RefCell::new(None) };
-}
-
-/// Returns the window whose storage has the progress. An embed keeps it in memory.
-fn storing_window(store: &Store) -> Option<Window> {
-    if store.settings().embedded { None } else { web_sys::window() }
 }
 
 /// Returns the progress. It is read again every time, since another tab may have changed it.
@@ -38,7 +32,6 @@ pub(crate) fn read(store: &Store) -> Progress {
     })
 }
 
-/// Changes the progress.
 pub(crate) fn update(store: &Store, change: impl FnOnce(&mut Progress)) {
     let mut progress = read(store);
     change(&mut progress);
@@ -80,19 +73,10 @@ pub(super) struct Record<R: 'static> {
     rerender: UseForceUpdateHandle,
 }
 
-/// Returns the record of a page. The component must be keyed by its address.
+/// Returns the record of the page with this [key](consistory_course::Address::key). The component must be keyed by its
+/// address.
 #[hook]
 pub(super) fn use_record<R: Clone + Default + 'static>(
-    store: &Store,
-    address: Option<Address>,
-    table: Table<R>,
-) -> Record<R> {
-    use_keyed_record(store, address.map(|address| address.key()), table)
-}
-
-/// Like [`use_record`], but takes the [key](Address::key) of the page.
-#[hook]
-pub(super) fn use_keyed_record<R: Clone + Default + 'static>(
     store: &Store,
     key: Option<String>,
     table: Table<R>,
@@ -110,7 +94,6 @@ impl<R> PartialEq for Record<R> {
 }
 
 impl<R: Clone + PartialEq> Record<R> {
-    /// Returns the current value.
     pub(super) fn get(&self) -> R {
         self.value.borrow().clone()
     }

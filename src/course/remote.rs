@@ -3,13 +3,12 @@
 use super::document::DocumentPage;
 use super::layout::{loading_page, problem_page};
 use crate::browser::fetch::{FetchError, fetch};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, use_loaded, use_store};
 use consistory_course::{Address, Document, Origin};
 use consistory_scene::{Text, text};
 use consistory_session::SessionError;
 use consistory_session::words::args::plain;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::Url;
 use yew::prelude::*;
 
@@ -37,18 +36,10 @@ struct DownloadProps {
 #[component]
 fn Download(DownloadProps { url, step, is_essay }: &DownloadProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let result = use_state(|| None);
     let attempts = use_state(|| 0_u32);
-    use_effect_with(*attempts, {
-        let url = url.clone();
-        let result = result.setter();
-        move |_| {
-            result.set(None);
-            spawn_local(async move { result.set(Some(download(&url).await)) });
-        }
-    });
+    let result = use_loaded((url.clone(), *attempts), |(url, _)| async move { download(&url).await });
     let retry = Callback::from(move |_| attempts.set(*attempts + 1));
-    match &*result {
+    match &result {
         None => loading_page(store),
         Some(Err(problem)) => problem_page(store, std::slice::from_ref(problem), Some(retry)),
         Some(Ok(text)) => {

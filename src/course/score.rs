@@ -64,11 +64,8 @@ where
         let Some(address) = address else { return };
         let is_embedded = store.settings().embedded;
         if let Some(membership) = membership {
-            membership.on_answer.emit(if is_embedded {
-                answers(membership.index, &address, record)
-            } else {
-                Vec::new()
-            });
+            let answers = if is_embedded { answers(membership.index, &address, record) } else { Vec::new() };
+            membership.on_answer.emit(answers);
         } else if is_embedded {
             let state = host_state::of_page(&progress::read(&store), &address);
             *has_begun.borrow_mut() |= !state.is_empty() || score.earned > 0.0 || score.is_complete;

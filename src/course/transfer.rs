@@ -1,16 +1,21 @@
-//! Exports, imports and deletes the learner's progress.
+//! Exports, imports and deletes the learner's progress, and downloads the course for use without a network.
 
+use super::document::load_protocols;
 use super::files::{Picked, Picker};
-use super::offline::prefetch;
 use super::progress;
 use crate::browser::files::download;
+use crate::store::Store;
 use crate::ui::elements::button;
-use crate::ui::hooks::{Watch, use_store};
-use consistory_course::Progress;
+use crate::ui::hooks::{Watch, state_setter, use_store};
+use consistory_course::exercise::Topic;
+use consistory_course::{CHALLENGES, Document, INCIDENTS, LESSONS, Progress};
 use consistory_scene::Text;
+use consistory_session::words::Language;
+use js_sys::{Function, Promise, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
-/// The properties of [`Transfer`].
 #[derive(PartialEq, Properties)]
 pub(super) struct TransferProps {
     /// Called when the progress has changed.
@@ -35,10 +40,7 @@ pub(super) fn Transfer(TransferProps { on_change }: &TransferProps) -> Html {
     let export = store.callback(|store, _| {
         download("consistory-progress.json", progress::read(store).to_json().as_bytes(), "application/json");
     });
-    let confirm = |is_asked| {
-        let is_confirming = is_confirming.setter();
-        Callback::from(move |_: MouseEvent| is_confirming.set(is_asked))
-    };
+    let confirm = |is_asked| state_setter(&is_confirming, move |_: MouseEvent| is_asked);
     let reset = store.callback({
         let (status, on_change, close) = (status.setter(), on_change.clone(), confirm(false));
         move |store, event| {
@@ -69,4 +71,31 @@ pub(super) fn Transfer(TransferProps { on_change }: &TransferProps) -> Html {
         </>
     };
     picker.drop_zone("course-transfer", content)
+}
+
+/// Returns the handler that downloads every protocol of the course, and the editor of the programming challenges. The service worker keeps them.
+fn prefetch(store: &Store, status: UseStateSetter<Option<Text>>) -> Callback<MouseEvent> {
+    store.callback(move |store, _| {
+        let entries = LESSONS.iter().chain(INCIDENTS).chain(CHALLENGES);
+        let documents = entries.filter_map(|entry| Document::parse(entry.text(Language::English)).ok());
+        let mut protocols: Vec<_> = documents.flat_map(|document| document.protocols()).collect();
+        protocols.extend(Topic::with_games().map(Topic::protocol));
+        protocols.sort_unstable();
+        protocols.dedup();
+        let store = store.clone();
+        let status = status.clone();
+        status.set(Some(Text::key("app.loading")));
+        spawn_local(async move {
+            let is_stored = load_protocols(&store, &protocols).await.is_ok()
+                && (store.loader().editor)().await.is_some()
+                && keep().await == Some(true);
+            status.set(Some(Text::key(if is_stored { "course.offline.done" } else { "course.offline.failed" })));
+        });
+    })
+}
+
+/// Has `boot.js` store all that the page has loaded. Returns whether the service worker has confirmed that.
+async fn keep() -> Option<bool> {
+    let keep: Function = Reflect::get(&js_sys::global(), &"consistoryKeep".into()).ok()?.dyn_into().ok()?;
+    JsFuture::from(keep.call0(&JsValue::NULL).ok()?.dyn_into::<Promise>().ok()?).await.ok()?.as_bool()
 }

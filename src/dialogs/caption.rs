@@ -9,7 +9,7 @@ use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::draft::{DraftHandle, open_draft, use_opened_draft};
 use crate::ui::elements::button;
 use crate::ui::form::is_checked;
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, state_setter, use_store};
 use crate::ui::icons::{Icon, icon_button};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, text};
@@ -76,8 +76,7 @@ pub(super) fn CaptionForm() -> Html {
             store.update_view(next_dialog.map_or(ViewChange::CloseDialog, ViewChange::Open));
         }
     });
-    let checkbox_setter = deletes_unedited.setter();
-    let onchange = Callback::from(move |event: Event| checkbox_setter.set(is_checked(&event)));
+    let onchange = state_setter(&deletes_unedited, |event: Event| is_checked(&event));
     html! {
         <div class={classes!("caption-form", deletes_unedited.then_some("caption-only-own"))}>
             <p class="note">{ store.word("caption.how") }</p>

@@ -8,28 +8,6 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// The outcome of the last attempt to copy.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Outcome {
-    /// There has been no attempt.
-    None,
-    /// The text is in the clipboard.
-    Copied,
-    /// The browser refused, so the text was selected for copying by hand.
-    Refused,
-}
-
-impl Outcome {
-    /// Returns the key of the status message.
-    fn message_key(self) -> Option<&'static str> {
-        match self {
-            Self::None => None,
-            Self::Copied => Some("dialog.copied"),
-            Self::Refused => Some("dialog.copy-failed"),
-        }
-    }
-}
-
 /// Writes to the clipboard. Returns `false` if the browser or the embedding page forbids it.
 async fn write(text: String) -> bool {
     let Some(window) = web_sys::window() else { return false };
@@ -51,19 +29,22 @@ fn select(id: &str) {
     }
 }
 
-/// The properties of [`CopyField`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct CopyFieldProps {
     pub(crate) id: &'static str,
     /// The key of the label.
     pub(crate) label: &'static str,
-    /// The note below the field.
-    pub(crate) note: String,
     /// The key of the button's label.
+    #[prop_or("share.copy-link")]
     pub(crate) button: &'static str,
+    /// The note below the field.
+    #[prop_or_default]
+    pub(crate) note: String,
     /// The number of lines. A single line is rendered as an `<input>`.
+    #[prop_or(1)]
     pub(crate) rows: u32,
     /// Whether the button is the dialog's primary action.
+    #[prop_or_default]
     pub(crate) primary: bool,
     /// The text to copy.
     pub(crate) value: String,
@@ -73,7 +54,8 @@ pub(crate) struct CopyFieldProps {
 #[component]
 pub(crate) fn CopyField(props: &CopyFieldProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let outcome = use_state_eq(|| Outcome::None);
+    // The key of the message about the last attempt to copy.
+    let outcome = use_state_eq(|| None);
     let &CopyFieldProps { id, ref note, rows, primary, .. } = props;
     let value = AttrValue::from(props.value.clone());
     let onclick = {
@@ -83,14 +65,15 @@ pub(crate) fn CopyField(props: &CopyFieldProps) -> Html {
             spawn_local(async move {
                 let copied = write(value).await;
                 if !copied {
+                    // The user can then copy the text by hand.
                     select(id);
                 }
-                outcome.set(if copied { Outcome::Copied } else { Outcome::Refused });
+                outcome.set(Some(if copied { "dialog.copied" } else { "dialog.copy-failed" }));
             });
         })
     };
     let onfocus = Callback::from(move |_: FocusEvent| select(id));
-    let status = outcome.message_key().map(|key| store.word(key));
+    let status = outcome.map(|key| store.word(key));
     html! {
         <div class="copy">
             { label(store, "copy-label", id, props.label) }

@@ -1,8 +1,9 @@
 //! Forms whose buttons build scenario statements from the fields and apply them to the run.
 
 use crate::store::Store;
-use crate::ui::elements::subtitle;
-use crate::ui::form::{Choice, choices, input_value, label};
+use crate::ui::elements::{button, subtitle, text_button};
+use crate::ui::form::{Choice, choices, input_value, label, on_enter};
+use crate::ui::hooks::state_updater;
 use consistory_session::sandbox::Takeover;
 use consistory_session::{Command, EditCommand, SessionError};
 use yew::prelude::*;
@@ -10,7 +11,6 @@ use yew::prelude::*;
 /// The longest option label that fits a narrow field, in characters.
 const MAX_NARROW_CHARS: usize = 14;
 
-/// A field of a form.
 pub(super) struct Field {
     /// The element id.
     pub(super) id: &'static str,
@@ -21,12 +21,10 @@ pub(super) struct Field {
 }
 
 impl Field {
-    /// Creates a numeric field.
     pub(super) fn number(id: &'static str, title: &'static str) -> Self {
         Self { id, title, list: Vec::new() }
     }
 
-    /// Creates a selector.
     pub(super) fn list(id: &'static str, title: &'static str, list: Vec<Choice>) -> Self {
         Self { id, title, list }
     }
@@ -54,28 +52,24 @@ pub(super) fn use_command_form(initial: &[&str]) -> CommandForm {
 }
 
 impl CommandForm {
-    /// Returns the value of a field.
     pub(super) fn value(&self, position: usize) -> String {
         self.values.get(position).cloned().unwrap_or_default()
     }
 
     fn field(&self, store: &Store, position: usize, field: Field) -> Html {
         let Field { id, title, list } = field;
-        let values = self.values.clone();
-        let enter = move |event: &Event| {
-            let mut changed = values.to_vec();
-            if let Some(value) = changed.get_mut(position) {
-                *value = input_value(event);
+        let enter = state_updater(&self.values, move |values, event: Event| {
+            if let Some(value) = values.get_mut(position) {
+                *value = input_value(&event);
             }
-            values.set(changed);
-        };
+        });
         let value = self.value(position);
         let is_wide = list.iter().any(|(_, text)| text.chars().count() > MAX_NARROW_CHARS);
         let input = if list.is_empty() {
-            let oninput = Callback::from(move |event: InputEvent| enter(&event));
+            let oninput = enter.reform(|event: InputEvent| event.into());
             html! { <input {id} class="input input-number" inputmode="decimal" {value} {oninput} /> }
         } else {
-            choices(Some(id.to_owned()), None, list, &value, Callback::from(move |event: Event| enter(&event)))
+            choices(Some(id.to_owned()), None, list, &value, enter)
         };
         let class = if is_wide { "order-field order-field-wide" } else { "order-field" };
         html! { <div key={id} {class}>{ label(store, "", id, title) }{ input }</div> }
@@ -90,8 +84,7 @@ impl CommandForm {
                 || statements.map(EditCommand::Statement).try_for_each(|edit| store.try_apply(Command::Edit(edit)));
             error.set(store.as_one_action(Takeover::Conflicting, apply).err());
         });
-        let class = if is_primary { "button button-primary" } else { "button" };
-        html! { <button key={title} type="button" {class} {onclick}>{ store.word(title) }</button> }
+        button(store, if is_primary { "button button-primary" } else { "button" }, title, onclick)
     }
 
     /// Renders the fields, the problem with the last submission, and the buttons.
@@ -116,4 +109,38 @@ impl CommandForm {
             </div>
         }
     }
+}
+
+/// Renders the field for one operation or statement, and below it the problem with its text. Enter submits it.
+pub(super) fn command_input(
+    [id, problem_id]: [&'static str; 2],
+    value: String,
+    problem: Option<String>,
+    write: &Callback<String>,
+    submit: Callback<()>,
+) -> Html {
+    html! {
+        <>
+            <input
+                {id}
+                class="input"
+                autofocus=true
+                {value}
+                spellcheck="false"
+                autocomplete="off"
+                autocapitalize="off"
+                aria-invalid={problem.is_some().then_some("true")}
+                aria-describedby={problem_id}
+                oninput={write.reform(|event: InputEvent| input_value(&event))}
+                onkeydown={on_enter(submit)}
+            />
+            <p id={problem_id} class="field-problem" aria-live="polite">{ problem }</p>
+        </>
+    }
+}
+
+/// Renders an example as a button that passes it to `write`.
+pub(super) fn example_button(example: &'static str, write: &Callback<String>) -> Html {
+    let onclick = write.reform(move |_| example.to_owned());
+    text_button("button button-small button-code", example, example.to_owned(), onclick)
 }

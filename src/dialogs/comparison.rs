@@ -7,7 +7,7 @@ use crate::store::{Store, ViewChange};
 use crate::ui::draft::{DraftHandle, open_draft, use_opened_draft};
 use crate::ui::elements::button;
 use crate::ui::form::{Choice, choices, input_value, label, primary_button};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, state_updater, use_store};
 use consistory_scene::{Text, text};
 use consistory_session::comparison::{
     Comparison, ComparisonItem, Participant, check_setting, comparisons, participant_parameters, relative_to_script,
@@ -28,7 +28,6 @@ type Settings = Vec<(String, String)>;
 /// The predefined comparisons, with their scripts.
 type Scripts = Vec<(&'static ComparisonItem, String)>;
 
-/// The state of the editor.
 struct Form {
     sides: UseStateHandle<Vec<Participant>>,
     script: DraftHandle,
@@ -59,26 +58,14 @@ fn initial_comparison(store: &Store, presets: &Scripts) -> (Vec<Participant>, St
 }
 
 impl Form {
-    /// Returns a callback that applies `change` to the list of participants.
-    fn change<E: 'static>(&self, change: impl Fn(&mut Vec<Participant>, E) + 'static) -> Callback<E> {
-        let sides = self.sides.clone();
-        Callback::from(move |event: E| {
-            let mut changed = (*sides).clone();
-            change(&mut changed, event);
-            sides.set(changed);
-        })
-    }
-
     fn side(&self, store: &Store, index: usize, side: &Participant, shared: &Settings, is_required: bool) -> Html {
         let mut protocols: Vec<_> = gallery().iter().collect();
         protocols.dedup_by_key(|item| item.protocol);
         let option = |title: &Text, id: &str| -> Choice { (id.to_owned(), store.text(title)) };
         let list = protocols.iter().map(|item| option(&item.protocol_title, item.protocol)).collect();
         let name = store.text(&text!("versus.protocol", number = count(index + 1)));
-        let onchange = self.change(move |sides, event: Event| sides[index] = contestant(&input_value(&event)));
-        let remove = self.change(move |sides, _: MouseEvent| {
-            sides.remove(index);
-        });
+        let onchange = state_updater(&self.sides, move |sides, event| sides[index] = contestant(&input_value(&event)));
+        let remove = state_updater(&self.sides, move |sides, _| _ = sides.remove(index));
         let summary = store.text(&text!("versus.parameters", count = count(side.settings.len())));
         let (sides, shared_by_all) = (self.sides.clone(), shared.clone());
         let on_set = Callback::from(move |(info, value)| {
@@ -125,13 +112,11 @@ impl Form {
                 }
             })
         };
-        let oninput = {
-            let (edit, problem) = (self.script.on_input(), self.problem.clone());
-            Callback::from(move |event| {
-                problem.set(None);
-                edit.emit(event);
-            })
-        };
+        let problem = self.problem.setter();
+        let oninput = self.script.on_input().reform(move |event: InputEvent| {
+            problem.set(None);
+            event
+        });
         // Errors that can be found without running are reported as the user types.
         let parse_error = || Comparison::parse(&text_of(sides, text)).err().map(relative_to_script);
         let error = (*self.problem).clone().or_else(parse_error).map(|problem| store.problem_text(&problem));
@@ -241,10 +226,7 @@ pub(crate) fn ComparisonEditor() -> Html {
     });
     let (sides, script) = ((*form.sides).clone(), form.script.text());
     let shared = shared_settings(&script);
-    let add = form.change(|sides, _: MouseEvent| {
-        let last = sides.last().map(|side| contestant(&side.protocol));
-        sides.extend(last);
-    });
+    let add = state_updater(&form.sides, |sides, _| sides.extend(sides.last().map(|side| contestant(&side.protocol))));
     html! {
         <>
             <p>{ store.word("versus.intro") }</p>

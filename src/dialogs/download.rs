@@ -5,7 +5,7 @@ use crate::browser::raster::{PNG_SCALE, Raster};
 use crate::store::{NoticeKind, Store, ViewChange};
 use crate::timeline::generated;
 use crate::ui::elements::button;
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, state_setter, use_store};
 use crate::ui::lazy::{LazyId, lazy};
 use consistory_kernel::ProcessId;
 use consistory_scene::Text;
@@ -62,7 +62,6 @@ fn comparison_picture(store: &Store) -> Option<String> {
     })
 }
 
-/// Returns the dialog's current colours.
 pub(super) fn dialog_colours() -> Option<Colours> {
     Colours::read(&dialog_colour)
 }
@@ -147,10 +146,7 @@ pub(crate) fn ComparisonDownloads() -> Html {
 fn LectureDisclosure() -> Html {
     let store = &use_store(Watch::SETTINGS);
     let was_opened = use_state_eq(|| false);
-    let ontoggle = {
-        let was_opened = was_opened.setter();
-        Callback::from(move |_| was_opened.set(true))
-    };
+    let ontoggle = state_setter(&was_opened, |_: Event| true);
     html! {
         <details class="lecture-exports" {ontoggle}>
             <summary>{ store.word("share.export-lecture") }</summary>

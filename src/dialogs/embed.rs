@@ -1,13 +1,13 @@
 //! HTML snippets that embed the run in another page.
 
-use super::clipboard::{CopyField, CopyFieldProps};
-use super::no_link::{checked_link, scenario_instead};
+use super::clipboard::CopyField;
 use super::range_fields::{RangeFields, use_range_fields};
+use super::share::{checked_link, scenario_instead};
 use crate::browser::url::page_url;
 use crate::store::Store;
 use crate::store::time_range::TimeRange;
-use crate::ui::form::{choices, input_value, is_checked, label, switch};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::form::{input_value, is_checked, labelled_choices, switch, switch_with};
+use crate::ui::hooks::{Watch, state_updater, use_store};
 use consistory_kernel::Moment;
 use consistory_scene::{Text, text};
 use consistory_session::{LiveRun, Session, SessionError, milliseconds_text};
@@ -27,16 +27,14 @@ pub(crate) fn iframe(source: &str, title: &str) -> String {
 }
 
 fn element(base: &str, fragment: &str, tag: &str, title: &str, options: &EmbedOptions) -> String {
-    let EmbedOptions { story, code, goal, .. } = options;
+    let goal = &options.goal;
+    let flags: String = options.flags().flat_map(|name| [" ", name]).collect();
     let looping: String =
         options.loop_parameters().map(|(name, value)| [" ", name, "=\"", &value, "\""].concat()).collect();
-    let story = if *story { " story" } else { "" };
-    let code = if *code { " code" } else { "" };
-    let settings = if options.settings { " settings" } else { "" };
     let goal =
         if goal.is_empty() { String::new() } else { format!(" goal=\"{}\"", encode_double_quoted_attribute(goal)) };
     format!(
-        "<script defer src=\"{}embed.js\"></script>\n<consistory-run run=\"{}\" lang=\"{tag}\" title=\"{}\"{story}{code}{settings}{goal}{looping}></consistory-run>",
+        "<script defer src=\"{}embed.js\"></script>\n<consistory-run run=\"{}\" lang=\"{tag}\" title=\"{}\"{flags}{goal}{looping}></consistory-run>",
         encode_double_quoted_attribute(folder(base)),
         encode_double_quoted_attribute(fragment),
         encode_double_quoted_attribute(title)
@@ -55,14 +53,17 @@ struct EmbedOptions {
 }
 
 impl EmbedOptions {
+    /// Returns the names of the options that are switched on.
+    fn flags(&self) -> impl Iterator<Item = &'static str> {
+        let flags = [("story", self.story), ("code", self.code), ("settings", self.settings)];
+        flags.into_iter().filter_map(|(name, is_on)| is_on.then_some(name))
+    }
+
     /// Returns the options as URL query parameters.
     fn query(&self) -> String {
-        let story = if self.story { "&story=1" } else { "" };
-        let code = if self.code { "&code=1" } else { "" };
-        let settings = if self.settings { "&settings=1" } else { "" };
-        let goal = if self.goal.is_empty() { "" } else { "&goal=" };
-        let looping: String = self.loop_parameters().map(|(name, value)| ["&", name, "=", &value].concat()).collect();
-        [story, code, settings, goal, &self.goal, &looping].concat()
+        let flags = self.flags().map(|name| (name, "1".to_owned()));
+        let goal = (!self.goal.is_empty()).then(|| ("goal", self.goal.clone()));
+        flags.chain(goal).chain(self.loop_parameters()).map(|(name, value)| ["&", name, "=", &value].concat()).collect()
     }
 
     /// Returns the parameters that make the run loop. With the walkthrough, it resumes by itself after each step.
@@ -90,44 +91,21 @@ fn goals(store: &Store) -> Vec<(&'static str, Text)> {
     goals
 }
 
-/// Renders the controls for the embed options.
 fn options_form(store: &Store, options: &UseStateHandle<EmbedOptions>, goals: &[(&'static str, Text)]) -> Html {
-    let EmbedOptions { story, code, goal, .. } = (**options).clone();
-    let for_story = options.clone();
-    let onchange = Callback::from(move |event: Event| {
-        for_story.set(EmbedOptions { story: is_checked(&event), ..(*for_story).clone() });
-    });
-    let for_code = options.clone();
-    let on_code = Callback::from(move |event: Event| {
-        for_code.set(EmbedOptions { code: is_checked(&event), ..(*for_code).clone() });
-    });
-    let for_settings = options.clone();
-    let on_settings = Callback::from(move |event: Event| {
-        for_settings.set(EmbedOptions { settings: is_checked(&event), ..(*for_settings).clone() });
-    });
-    let choose = options.clone();
-    let chosen =
-        Callback::from(move |event: Event| choose.set(EmbedOptions { goal: input_value(&event), ..(*choose).clone() }));
+    let on_story = state_updater(options, |options, event| options.story = is_checked(&event));
+    let on_code = state_updater(options, |options, event| options.code = is_checked(&event));
+    let on_settings = state_updater(options, |options, event| options.settings = is_checked(&event));
+    let on_goal = state_updater(options, |options, event| options.goal = input_value(&event));
     let no_goal = (String::new(), store.word("embed.no-goal"));
     let list = std::iter::once(no_goal).chain(goals.iter().map(|(id, name)| ((*id).to_owned(), store.text(name))));
     html! {
         <div class="actions embed-wishes">
-            <label class="switch">
-                <input id="embed-story" type="checkbox" role="switch" checked={story} {onchange} />
-                <span>{ store.word("embed.story") }</span>
-            </label>
+            { switch_with(store, Some("embed-story"), "embed.story", options.story, on_story) }
             if store.read(|session| session.as_contest().is_none()) {
-                <label class="switch">
-                    <input type="checkbox" role="switch" checked={code} onchange={on_code} />
-                    <span>{ store.word("embed.code") }</span>
-                </label>
-                <label class="switch">
-                    <input type="checkbox" role="switch" checked={options.settings} onchange={on_settings} />
-                    <span>{ store.word("embed.settings") }</span>
-                </label>
+                { switch_with(store, None, "embed.code", options.code, on_code) }
+                { switch_with(store, None, "embed.settings", options.settings, on_settings) }
             }
-            { label(store, "", "embed-goal", "embed.goal") }
-            { choices(Some("embed-goal".to_owned()), None, list.collect(), &goal, chosen) }
+            { labelled_choices(store, ["embed-goal", "embed.goal"], list.collect(), &options.goal, on_goal) }
         </div>
     }
 }
@@ -182,24 +160,6 @@ pub(crate) fn Embed() -> Html {
     let tag = store.language().tag();
 
     let source = format!("{base}?embed=1&lang={tag}{}{fragment}", options.query());
-    let frame = CopyFieldProps {
-        id: "embed-iframe",
-        label: "embed.iframe",
-        note: store.word("embed.iframe-why"),
-        button: "embed.copy-iframe",
-        rows: 4,
-        primary: true,
-        value: iframe(&source, &title),
-    };
-    let element = CopyFieldProps {
-        id: "embed-element",
-        label: "embed.element",
-        note: store.word("embed.element-why"),
-        button: "embed.copy-element",
-        rows: 4,
-        primary: false,
-        value: element(&base, fragment, tag, &title, &options),
-    };
     html! {
         <>
             <p>{ store.word("embed.intro") }</p>
@@ -207,8 +167,10 @@ pub(crate) fn Embed() -> Html {
             { loop_form(store, &is_looping, &fields) }
             // A new element for each address keeps the preview out of the browser's history.
             <div><iframe key={source.clone()} class="embed-preview" src={source.clone()} title={store.word("embed.preview")} height={HEIGHT.to_string()} /></div>
-            <CopyField ..frame />
-            <CopyField ..element />
+            <CopyField id="embed-iframe" label="embed.iframe" button="embed.copy-iframe" rows=4 primary=true
+                note={store.word("embed.iframe-why")} value={iframe(&source, &title)} />
+            <CopyField id="embed-element" label="embed.element" button="embed.copy-element" rows=4
+                note={store.word("embed.element-why")} value={element(&base, fragment, tag, &title, &options)} />
         </>
     }
 }

@@ -1,13 +1,13 @@
 //! The guide to choosing a protocol. The user ticks requirements, and each reason and result links to the run in which
 //! it was measured.
 
-use super::clipboard::{CopyField, CopyFieldProps};
+use super::clipboard::CopyField;
 use crate::browser::url;
 use crate::browser::url::page_url;
 use crate::i18n::count;
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::subtitle;
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, state_setter, use_store};
 use consistory_scene::{Arg, Text, text};
 use consistory_session::guide::{Advice, Evidence, Rejection, Requirements, SEEDS, TOPICS, Topic, TrialOutcome, WORDS};
 use consistory_session::register_words;
@@ -30,8 +30,7 @@ fn choice(
     checked: bool,
     next: Requirements,
 ) -> Html {
-    let answers = answers.setter();
-    let onchange = Callback::from(move |_: Event| answers.set(next));
+    let onchange = state_setter(answers, move |_: Event| next);
     html! { <label key={title}><input type={kind} name={kind} {checked} {onchange} />{ store.word(title) }</label> }
 }
 
@@ -50,22 +49,10 @@ pub(crate) fn Guide() -> Html {
         LAST.set(*answers);
         url::set_param(QUERY, Some(&answers.text()));
     });
-    use_effect_with((), |()| {
-        || {
-            url::set_param(QUERY, None);
-        }
-    });
+    use_effect_with((), |()| || _ = url::set_param(QUERY, None));
 
     let advice = answers.advise();
-    let link = CopyFieldProps {
-        id: "guide-link",
-        label: "guide.link",
-        note: String::new(),
-        button: "share.copy-link",
-        rows: 1,
-        primary: false,
-        value: format!("{}?{QUERY}={}", page_url(), answers.text()),
-    };
+    let link = format!("{}?{QUERY}={}", page_url(), answers.text());
     html! {
         <>
             <div class="guide">
@@ -93,7 +80,7 @@ pub(crate) fn Guide() -> Html {
                 </section>
             </div>
             { outcomes(store, &TOPICS[answers.topic], &advice) }
-            <CopyField ..link />
+            <CopyField id="guide-link" label="guide.link" value={link} />
         </>
     }
 }
@@ -128,24 +115,18 @@ fn watch(store: &Store, evidence: Evidence) -> Callback<MouseEvent> {
 
 /// Renders the number of seeds that pass. A cost has no threshold to pass.
 fn seeds(store: &Store, evidence: Evidence) -> Html {
-    let text = text!(
-        "guide.seeds",
-        passed = Arg::Number(evidence.passed.cast_signed()),
-        total = Arg::Number(SEEDS.cast_signed())
-    );
+    let [passed, total] = [evidence.passed, SEEDS].map(|seeds| Arg::Number(seeds.cast_signed()));
+    let text = text!("guide.seeds", passed, total);
     html! { if evidence.trial > 0 { <span class="guide-small">{ store.text(&text) }</span> } }
 }
 
 fn reasons(store: &Store, answers: Requirements, advice: &Advice) -> Html {
     let (topic, table, best) = (&TOPICS[answers.topic], &advice.outcomes, advice.best);
     let line = |key, trial: usize, candidate: usize| {
-        let (TrialOutcome { name, shown, .. }, evidence) =
-            (&table[trial][candidate], advice.evidence[trial][candidate]);
-        let reason = store.text(&text!(
-            key,
-            name = Arg::Word(topic.candidates[candidate].0),
-            need = Arg::Word(topic.trials[trial].name)
-        ));
+        let TrialOutcome { name, shown, .. } = &table[trial][candidate];
+        let evidence = advice.evidence[trial][candidate];
+        let need = Arg::Word(topic.trials[trial].name);
+        let reason = store.text(&text!(key, name = Arg::Word(topic.candidates[candidate].0), need));
         let figure = text!("guide.figure", what = Arg::Word(name), value = shown.clone());
         let label = format!("{}: {reason}", store.word("guide.watch"));
         html! {
@@ -162,25 +143,15 @@ fn reasons(store: &Store, answers: Requirements, advice: &Advice) -> Html {
         Rejection::Beaten(trial) => line("guide.beaten", trial, candidate),
         Rejection::NoCheaper => line("guide.dearer", 0, candidate),
     };
+    let lacks = (1..table.len()).filter(|trial| !is_met(trial)).map(|trial| line("guide.lacks", trial, best));
     let lists: [(_, Vec<Html>); 3] = [
         ("guide.because", answers.required().filter(is_met).map(plain).collect()),
-        (
-            "guide.costs",
-            (1..table.len())
-                .filter(|trial| !is_met(trial))
-                .map(|trial| line("guide.lacks", trial, best))
-                .chain([plain(0)])
-                .collect(),
-        ),
+        ("guide.costs", lacks.chain([plain(0)]).collect()),
         ("guide.others", advice.rejections.iter().map(rejected).collect()),
     ];
     let total = topic.candidates.len();
-    let fit = text!(
-        "guide.fit",
-        total = count(total),
-        count = count((0..total).filter(|item| answers.unmet(table, *item).is_empty()).count()),
-        price = Arg::Word(table[0][best].name)
-    );
+    let fitting = (0..total).filter(|item| answers.unmet(table, *item).is_empty()).count();
+    let fit = text!("guide.fit", total = count(total), count = count(fitting), price = Arg::Word(table[0][best].name));
     let replicas = advice.replicas.map(|factor| text!("guide.replicas", count = count(factor.into())));
     html! {
         <>

@@ -3,7 +3,7 @@
 use crate::browser::url;
 use crate::store::settings::SettingChange;
 use crate::store::{Dialog, Store, ViewChange};
-use crate::ui::elements::button;
+use crate::ui::elements::{button, dialog_button};
 use crate::ui::form::is_checked;
 use crate::ui::hooks::{Watch, use_store};
 use yew::prelude::*;
@@ -73,7 +73,6 @@ fn switch(
     }
 }
 
-/// The help dialog.
 #[component]
 pub(crate) fn Help() -> Html {
     let store = &use_store(Watch::SETTINGS);
@@ -88,7 +87,7 @@ pub(crate) fn Help() -> Html {
         <>
             <p>{ store.word("help.intro") }</p>
             <div class="actions">
-                { button(store, "button", "help.legend", store.action(ViewChange::Open(Dialog::Legend))) }
+                { dialog_button(store, "button", "help.legend", Dialog::Legend) }
                 if !settings.embedded {
                     { button(store, "button", "help.start", start) }
                 }

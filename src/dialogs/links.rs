@@ -1,7 +1,7 @@
 //! The table of links, with a checkbox per direction that is ticked if it is cut.
 
 use crate::store::Store;
-use crate::ui::elements::button;
+use crate::ui::elements::{button, scrolling_table};
 use crate::ui::form::is_checked;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::{Edit, ProcessId};
@@ -23,7 +23,6 @@ fn link_checkbox(store: &Store, from: ProcessId, to: ProcessId, cut: bool) -> Ht
     }
 }
 
-/// The table of links.
 #[component]
 pub(crate) fn Links() -> Html {
     let store = &use_store(Watch::topics(Topics::SCENE));
@@ -35,35 +34,24 @@ pub(crate) fn Links() -> Html {
         return html! { <p class="empty">{ store.word("faults.only-one") }</p> };
     }
     let is_cut = |from, to| scene.cuts.contains(&(from, to));
+    let body = html! {
+        <tbody>
+            for (from, name) in &processes {
+                <tr key={from.0}>
+                    <th scope="row">{ *name }</th>
+                    for (to, _) in &processes {
+                        <td key={to.0}>if from != to { { link_checkbox(store, *from, *to, is_cut(*from, *to)) } }</td>
+                    }
+                </tr>
+            }
+        </tbody>
+    };
+    let targets = processes.iter().map(|(_, name)| format!("→ {name}"));
+    let headings = [store.word("faults.from")].into_iter().chain(targets).collect();
     html! {
         <>
             <p class="note">{ store.word("faults.links-why") }</p>
-            <div class="scroll-x" tabindex="0" role="region" aria-label={store.word("faults.links")}>
-                <table class="link-table">
-                    <thead>
-                        <tr>
-                            <th scope="col">{ store.word("faults.from") }</th>
-                            for (to, name) in &processes {
-                                <th key={to.0} scope="col">{ "→ " }{ *name }</th>
-                            }
-                        </tr>
-                    </thead>
-                    <tbody>
-                        for (from, name) in &processes {
-                            <tr key={from.0}>
-                                <th scope="row">{ *name }</th>
-                                for (to, _) in &processes {
-                                    <td key={to.0}>
-                                        if from != to {
-                                            { link_checkbox(store, *from, *to, is_cut(*from, *to)) }
-                                        }
-                                    </td>
-                                }
-                            </tr>
-                        }
-                    </tbody>
-                </table>
-            </div>
+            { scrolling_table(store, "link-table", "faults.links", headings, body) }
             { heal_button(store) }
         </>
     }

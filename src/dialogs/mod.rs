@@ -1,13 +1,11 @@
 //! The dialogs: native dialogs, one at a time.
 
-mod address;
 mod caption;
 pub(crate) mod clipboard;
 mod command_form;
 mod comparison;
 mod download;
 mod embed;
-mod fault_injection;
 mod faults;
 mod guide;
 mod help;
@@ -16,9 +14,7 @@ mod legend;
 mod links;
 mod modal;
 mod new_client;
-mod no_link;
 mod partition;
-mod quick_partition;
 mod range_fields;
 mod request;
 mod shapes;
@@ -32,6 +28,7 @@ pub(crate) use embed::iframe;
 pub(crate) use guide::Guide;
 pub(crate) use lecture::LectureExports;
 pub(crate) use modal::SiteHeader;
+pub(crate) use shapes::partition_statement;
 
 use crate::panels::widgets::widget;
 use crate::store::{Dialog, Store, ViewChange};

@@ -19,7 +19,6 @@ impl PartialEq for SiteHeader {
     }
 }
 
-/// The properties of [`Modal`].
 #[derive(PartialEq, Properties)]
 pub(super) struct ModalProps {
     /// The key of the title.

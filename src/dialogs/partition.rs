@@ -1,11 +1,12 @@
 //! A form that partitions the network by assigning each process to a group.
 
 use super::links::heal_button;
+use crate::i18n::count;
 use crate::store::Store;
 use crate::ui::form::{Choice, choices, input_value, primary_button};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, state_updater, use_store};
 use consistory_kernel::{Edit, ProcessId};
-use consistory_scene::{Arg, Scene, text};
+use consistory_scene::{Scene, text};
 use consistory_session::Topics;
 use yew::prelude::*;
 
@@ -17,7 +18,6 @@ const UNASSIGNED: usize = 0;
 /// The group of each process, numbered from 1.
 type Assignments = Vec<(ProcessId, usize)>;
 
-/// Returns the assignments of the current partition.
 fn current_assignments(scene: &Scene) -> Assignments {
     let group = |id: ProcessId| scene.groups.iter().position(|group| group.contains(&id)).map(|group| group + 1);
     // Nodes that are in no group form an additional one.
@@ -35,7 +35,6 @@ fn to_groups(assignments: &[(ProcessId, usize)]) -> Vec<Vec<ProcessId>> {
     groups.into_iter().filter(|group| !group.is_empty()).collect()
 }
 
-/// Renders the group selector of a process.
 fn group_selector(
     store: &Store,
     assignments: &UseStateHandle<Assignments>,
@@ -43,20 +42,14 @@ fn group_selector(
     groups: usize,
     is_client: bool,
 ) -> Html {
-    let assignments = assignments.clone();
-    let onchange = Callback::from(move |event: Event| {
-        let Ok(group) = input_value(&event).parse() else { return };
-        let mut changed = assignments.to_vec();
-        for (_, old) in changed.iter_mut().filter(|(other, _)| *other == id) {
-            *old = group;
+    let onchange = state_updater(assignments, move |assignments, event| {
+        for (_, old) in assignments.iter_mut().filter(|(other, _)| *other == id) {
+            *old = input_value(&event).parse().unwrap_or(*old);
         }
-        assignments.set(changed);
     });
     let everyone = is_client.then(|| (UNASSIGNED.to_string(), store.word("faults.everyone")));
-    let numbered = (1..=groups).map(|group| {
-        let number = Arg::Number(i64::try_from(group).unwrap_or(i64::MAX));
-        (group.to_string(), store.text(&text!("faults.group", number)))
-    });
+    let numbered =
+        (1..=groups).map(|number| (number.to_string(), store.text(&text!("faults.group", number = count(number)))));
     let list: Vec<Choice> = everyone.into_iter().chain(numbered).collect();
     let name = store.text(&text!("faults.group-of", process = id));
     choices(None, Some(name), list, &group.to_string(), onchange)

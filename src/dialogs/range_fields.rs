@@ -3,10 +3,10 @@
 use crate::store::time_range::TimeRange;
 use crate::store::{SPEEDS, Store};
 use crate::ui::form::{input_value, label};
+use crate::ui::hooks::state_updater;
 use consistory_kernel::{MS, Time};
 use consistory_scene::{MarkKind, Text};
-use consistory_session::Session;
-use consistory_session::{SessionError, milliseconds_text, parse_duration};
+use consistory_session::{Session, SessionError, milliseconds_text, parse_duration};
 use yew::prelude::*;
 
 /// How long the proposed range plays at the current speed, at most, in microseconds of real time.
@@ -31,11 +31,8 @@ pub(super) fn use_range_fields(store: &Store) -> RangeFields {
 fn last_action(session: &dyn Session) -> Option<Time> {
     let first = session.interrupted_at().filter(|time| (1..=session.now()).contains(time));
     let own = first.or((!session.story().is_narrated).then_some(0))?..=session.now();
-    let actions = session
-        .timeline()
-        .marks
-        .into_iter()
-        .filter(|mark| matches!(mark.kind, MarkKind::Fault | MarkKind::Network | MarkKind::Client));
+    let is_action = |kind| matches!(kind, MarkKind::Fault | MarkKind::Network | MarkKind::Client);
+    let actions = session.timeline().marks.into_iter().filter(|mark| is_action(mark.kind));
     actions.map(|mark| mark.time).filter(|time| own.contains(time)).max().or(first)
 }
 
@@ -68,12 +65,7 @@ impl RangeFields {
     /// problem.
     pub(super) fn view(&self, store: &Store, described_by: &'static str) -> Html {
         let field = |position: usize, id: &'static str, title: &'static str| {
-            let texts = self.0.clone();
-            let oninput = Callback::from(move |event: InputEvent| {
-                let mut changed = (*texts).clone();
-                changed[position] = input_value(&event);
-                texts.set(changed);
-            });
+            let oninput = state_updater(&self.0, move |texts, event: InputEvent| texts[position] = input_value(&event));
             html! {
                 <div class="order-field">
                     { label(store, "", id, title) }

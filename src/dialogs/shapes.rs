@@ -16,31 +16,31 @@ const SHAPES: [(&str, &str); 5] = [
     ("chain", "shape.chain"),
 ];
 
-/// Returns the groups of a shape around the node at index `hub`. Clients alternate between the sides of `halves`, and
-/// join the larger side of `alone`. In the other shapes they reach all nodes.
-fn groups(shape: &str, nodes: &[&str], clients: &[&str], hub: usize) -> Vec<Vec<String>> {
-    let owned = |list: &[&str]| list.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
+/// Returns the statement for a shape around the node `hub`. Clients alternate between the sides of `halves`, and join
+/// the larger side of `alone`. In the other shapes they reach all nodes.
+pub(crate) fn partition_statement(shape: &str, hub: &str, nodes: &[String], clients: &[String]) -> String {
     // Put the hub first.
     let mut rotated = nodes.to_vec();
-    let by = hub.min(rotated.len());
-    rotated.rotate_left(by);
+    rotated.rotate_left(nodes.iter().position(|node| node == hub).unwrap_or(0));
     let middle = rotated.len() / 2;
-    match shape {
+    let groups: Vec<Vec<String>> = match shape {
         "halves" => {
             let (majority, rest) = rotated.split_at((middle + 1).min(rotated.len()));
             // With two nodes or fewer, the minority is empty.
             let assigned = if rest.is_empty() { &[] } else { clients };
-            let alternate = |first: usize| assigned.iter().copied().skip(first).step_by(2).collect::<Vec<_>>();
-            vec![owned(&[majority, &alternate(0)].concat()), owned(&[rest, &alternate(1)].concat())]
+            let alternate = |first: usize| assigned.iter().skip(first).step_by(2).cloned().collect::<Vec<_>>();
+            vec![[majority, &alternate(0)].concat(), [rest, &alternate(1)].concat()]
         }
-        "alone" => vec![owned(&rotated[..1]), owned(&[&rotated[1..], clients].concat())],
+        "alone" => vec![rotated[..1].to_vec(), [&rotated[1..], clients].concat()],
         "bridge" => {
-            let (left, right) = rotated[1..].split_at(rotated.len() / 2);
-            vec![owned(&[&rotated[..1], left].concat()), owned(&[&rotated[..1], right].concat())]
+            let (left, right) = rotated[1..].split_at(middle);
+            vec![[&rotated[..1], left].concat(), [&rotated[..1], right].concat()]
         }
-        "star" => rotated[1..].iter().map(|other| owned(&[rotated[0], other])).collect(),
-        _ => rotated.windows(2).map(owned).collect(),
-    }
+        "star" => rotated[1..].iter().map(|other| vec![rotated[0].clone(), other.clone()]).collect(),
+        _ => rotated.windows(2).map(<[String]>::to_vec).collect(),
+    };
+    let groups = groups.iter().filter(|group| !group.is_empty()).map(|group| format!("{{{}}}", group.join(" ")));
+    format!("partition {}", groups.collect::<Vec<_>>().join(" "))
 }
 
 fn partition_statements(values: &[String]) -> Vec<String> {
@@ -48,12 +48,9 @@ fn partition_statements(values: &[String]) -> Vec<String> {
     // The value has the form `hub:nodes;clients`.
     let Some((hub, all)) = choice.split_once(':') else { return Vec::new() };
     let (nodes, clients) = all.split_once(';').unwrap_or((all, ""));
-    let nodes: Vec<&str> = nodes.split(',').collect();
-    let clients: Vec<&str> = clients.split(',').filter(|name| !name.is_empty()).collect();
-    let index = nodes.iter().position(|node| *node == hub).unwrap_or(0);
-    let groups = groups(shape, &nodes, &clients, index).into_iter().filter(|group| !group.is_empty());
-    let groups: Vec<String> = groups.map(|group| format!("{{{}}}", group.join(" "))).collect();
-    vec![format!("partition {}", groups.join(" "))]
+    let nodes: Vec<String> = nodes.split(',').map(str::to_owned).collect();
+    let clients: Vec<String> = clients.split(',').filter(|name| !name.is_empty()).map(str::to_owned).collect();
+    vec![partition_statement(shape, hub, &nodes, &clients)]
 }
 
 /// Returns an option for each node. Its value also lists all nodes and clients, which the statement needs.

@@ -1,15 +1,14 @@
 //! Shares the run as a link or as scenario text, and opens a shared one.
 
-use super::address::chat_link;
-use super::clipboard::{CopyField, CopyFieldProps};
+use super::clipboard::CopyField;
 use super::download::Downloads;
-use super::no_link::{checked_link, scenario_instead};
+use crate::browser::files::download;
 use crate::browser::url::{CODE, COURSE, EDITOR_FROM_RUN, page_url};
 use crate::i18n::count;
 use crate::store::action::Action;
 use crate::store::{Dialog, Panel, Store, View, ViewChange};
 use crate::ui::draft::use_draft;
-use crate::ui::elements::button;
+use crate::ui::elements::{button, dialog_button};
 use crate::ui::form::label;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Text, text};
@@ -29,10 +28,8 @@ fn open(store: &Store, text: &str) -> Result<(), SessionError> {
     }
 }
 
-/// Describes the length of a link.
 fn length(store: &Store, link: &str) -> String {
-    let count = i64::try_from(link.chars().count()).unwrap_or(i64::MAX);
-    store.text(&text!("share.length", count = Arg::Number(count)))
+    store.text(&text!("share.length", count = count(link.chars().count())))
 }
 
 /// Describes the branch that a link contains, or returns `None` if the run has only one.
@@ -105,24 +102,8 @@ fn link_fields(store: &Store, fragment: &str, branch: Option<&Text>) -> Html {
     let base = page_url();
     let link = format!("{base}{fragment}");
     let chat = chat_link(&base, fragment);
-    let link = CopyFieldProps {
-        id: "share-link",
-        label: "share.link",
-        note: length(store, &link),
-        button: "share.copy-link",
-        rows: 1,
-        primary: true,
-        value: link,
-    };
-    let chat = CopyFieldProps {
-        id: "share-chat",
-        label: "share.short",
-        note: format!("{} {}", store.word("share.short-why"), length(store, &chat)),
-        button: "share.copy-short",
-        rows: 1,
-        primary: false,
-        value: chat,
-    };
+    let link_note = length(store, &link);
+    let chat_note = format!("{} {}", store.word("share.short-why"), length(store, &chat));
     html! {
         <>
             <p>{ store.word("share.intro") }</p>
@@ -132,10 +113,11 @@ fn link_fields(store: &Store, fragment: &str, branch: Option<&Text>) -> Html {
             if store.read_view(View::open_panel) == Some(Panel::Outcomes) && store.is_full_page() && store.viewer().is_none() {
                 <p class="note">{ store.word("what-if.shared") }</p>
             }
-            <CopyField ..link />
+            <CopyField id="share-link" label="share.link" primary=true note={link_note} value={link} />
             <details class="share-chat">
                 <summary>{ store.word("share.truncated") }</summary>
-                <CopyField ..chat />
+                <CopyField id="share-chat" label="share.short" button="share.copy-short"
+                    note={chat_note} value={chat} />
             </details>
         </>
     }
@@ -164,15 +146,6 @@ pub(crate) fn Share() -> Html {
     let shows_cluster = !store.hides_cluster();
     let branch = use_memo((), |()| store.read(|session| branch_of(session)).filter(|_| shows_cluster));
     let scenario = use_memo((), |()| store.read(|session| session.scenario_text()));
-    let text = CopyFieldProps {
-        id: "share-scenario",
-        label: "share.scenario",
-        note: store.word("share.scenario-why"),
-        button: "share.copy-scenario",
-        rows: 5,
-        primary: false,
-        value: scenario.to_string(),
-    };
     let links = match &*fragment {
         Ok(fragment) => link_fields(store, fragment, Option::as_ref(&branch)),
         Err(problem) => scenario_instead(store, problem),
@@ -181,9 +154,9 @@ pub(crate) fn Share() -> Html {
         <>
             { links }
             <div class="actions share-more">
-                { button(store, "button", "embed.title", store.action(ViewChange::Open(Dialog::Embed))) }
+                { dialog_button(store, "button", "embed.title", Dialog::Embed) }
                 if store.is_full_page() && shows_cluster {
-                    { button(store, "button", "header.captions", store.action(ViewChange::Open(Dialog::Caption))) }
+                    { dialog_button(store, "button", "header.captions", Dialog::Caption) }
                     { button(store, "button", "share.exam-figure", store.callback(|store, _| {
                         store.update_view(ViewChange::CloseDialog);
                         store.show_panel(Panel::Sequence);
@@ -192,7 +165,8 @@ pub(crate) fn Share() -> Html {
                 }
             </div>
             if shows_cluster {
-                <CopyField ..text />
+                <CopyField id="share-scenario" label="share.scenario" button="share.copy-scenario" rows=5
+                    note={store.word("share.scenario-why")} value={scenario.to_string()} />
             }
             <Downloads />
             if shows_cluster {
@@ -200,5 +174,46 @@ pub(crate) fn Share() -> Html {
             }
             <OpenForm />
         </>
+    }
+}
+
+/// Returns a link with the fragment moved into the query, for chat applications that truncate URLs at `#`.
+fn chat_link(base: &str, fragment: &str) -> String {
+    let payload = fragment.strip_prefix("#/s/").or_else(|| fragment.strip_prefix("#/")).unwrap_or(fragment);
+    // A gallery link has its own query, whose delimiters must be escaped.
+    let escapes = [("%", "%25"), ("?", "%3F"), ("&", "%26"), ("=", "%3D"), ("#", "%23"), ("+", "%2B")];
+    let payload = escapes.iter().fold(payload.to_owned(), |text, (delimiter, code)| text.replace(delimiter, code));
+    format!("{base}?s={payload}")
+}
+
+/// Returns the fragment of the run's link, or the reason why no link could open the run.
+pub(super) fn checked_link(store: &Store) -> Result<String, SessionError> {
+    store.checked_link().transpose().map(|link| link.map(|link| store.with_question(link)).unwrap_or_default())
+}
+
+/// Renders why a run has no link, and a button that downloads the scenario file instead.
+pub(super) fn scenario_instead(store: &Store, problem: &SessionError) -> Html {
+    let onclick = store.callback(|store, _| {
+        let (text, is_comparison) = store.read(|session| (session.scenario_text(), session.as_contest().is_some()));
+        // A download that the browser refuses is ignored.
+        let _ = download(if is_comparison { "consistory.vs" } else { "consistory.scn" }, text.as_bytes(), "text/plain");
+    });
+    html! {
+        <>
+            <p role="alert">{ store.problem_text(problem) }</p>
+            <div class="actions">{ button(store, "button button-primary", "share.download-scenario", onclick) }</div>
+        </>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::chat_link;
+
+    #[test]
+    fn a_chat_link_has_no_fragment() {
+        assert_eq!(chat_link("https://x.example/c/", "#/s/1abc"), "https://x.example/c/?s=1abc");
+        let seeded = chat_link("https://x.example/", "#/p/raft/split-vote?seed=7");
+        assert_eq!(seeded, "https://x.example/?s=p/raft/split-vote%3Fseed%3D7");
     }
 }

@@ -47,10 +47,8 @@ fn first_two(store: &Store) -> [String; 2] {
 pub(super) fn NodeForm() -> Html {
     let store = &use_store(Watch::topics(Topics::PARAMETERS));
     let [first, _] = first_two(store);
-    let effects: Vec<_> = EFFECTS
-        .into_iter()
-        .filter_map(|(effect, label, kind)| store.offers(&[kind]).then_some((effect, label)))
-        .collect();
+    let offered = EFFECTS.into_iter().filter(|(.., kind)| store.offers(&[*kind]));
+    let effects: Vec<_> = offered.map(|(effect, label, _)| (effect, label)).collect();
     let form = use_command_form(&[&first, effects.first().map_or("", |(effect, _)| effect), "20"]);
     if effects.is_empty() {
         return Html::default();

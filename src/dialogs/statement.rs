@@ -1,7 +1,8 @@
 //! The form for a protocol's own statements, such as `lookup n2 54` or `send n1 n2`.
 
+use super::command_form::{command_input, example_button};
 use crate::store::{Store, ViewChange};
-use crate::ui::form::{input_value, label, primary_button};
+use crate::ui::form::{label, primary_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::Text;
 use consistory_session::scenario::spelling::{standard_statement, with_suggestion};
@@ -10,9 +11,8 @@ use yew::prelude::*;
 
 /// Returns an example of each of the run's own statements, with what it does. A comparison has its own form.
 pub(super) fn examples(store: &Store) -> Vec<(&'static str, Text)> {
-    store.read(
-        |session| if session.as_contest().is_none() { statement_examples(session.protocol()) } else { Vec::new() },
-    )
+    let (protocol, is_single_run) = store.read(|session| (session.protocol(), session.as_contest().is_none()));
+    if is_single_run { statement_examples(protocol) } else { Vec::new() }
 }
 
 /// A field for one statement, and examples that fill it.
@@ -41,47 +41,15 @@ pub(super) fn StatementForm() -> Html {
             store.update_view(ViewChange::CloseDialog);
         })
     };
-    let onkeydown = {
-        let run = run.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Enter" && !event.is_composing() {
-                // The focus returns to the button that opened the dialog, which this key would press again.
-                event.prevent_default();
-                run.emit(());
-            }
-        })
-    };
     let example = |(example, meaning): &(&'static str, Text)| {
-        let example = *example;
-        let onclick = write.reform(move |_: MouseEvent| example.to_owned());
-        html! {
-            <li key={example}>
-                <button type="button" class="button button-small button-code" {onclick}>{ example }</button>
-                <span>{ store.text(meaning) }</span>
-            </li>
-        }
+        html! { <li key={*example}>{ example_button(example, &write) }<span>{ store.text(meaning) }</span></li> }
     };
+    let problem = problem.as_ref().map(|problem| store.text(&problem.text));
+    let input = command_input(["statement", "statement-problem"], (*statement).clone(), problem, &write, run.clone());
     html! {
         <div class="form">
             { label(store, "", "statement", "request.statement") }
-            <div>
-                <input
-                    id="statement"
-                    class="input"
-                    autofocus=true
-                    value={(*statement).clone()}
-                    spellcheck="false"
-                    autocomplete="off"
-                    autocapitalize="off"
-                    aria-invalid={problem.is_some().then_some("true")}
-                    aria-describedby="statement-problem"
-                    oninput={write.reform(|event: InputEvent| input_value(&event))}
-                    {onkeydown}
-                />
-                <p id="statement-problem" class="field-problem" aria-live="polite">
-                    { problem.as_ref().map(|problem| store.text(&problem.text)) }
-                </p>
-            </div>
+            <div>{ input }</div>
             <ul class="statement-examples" aria-label={store.word("request.examples")}>{ for examples.iter().map(example) }</ul>
             <div class="form-foot">{ primary_button(store, "request.run", true, None, run.reform(|_| ())) }</div>
         </div>

@@ -2,7 +2,7 @@
 
 use super::table::take_arrow;
 use crate::store::Store;
-use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
+use crate::ui::hooks::{Watch, state_setter, use_font_scale, use_size, use_store};
 use consistory_lab::experiments::{Figure, Pick, Picture, Report, Target};
 use consistory_scene::{Text, text};
 use consistory_session::words::args::plain;
@@ -15,7 +15,6 @@ const FRAME: f64 = 5.0;
 /// The least width at which a picture is drawn, in pixels.
 const WIDTH_MIN: u16 = 200;
 
-/// The properties of [`Chart`].
 #[derive(PartialEq, Properties)]
 pub(super) struct ChartProps {
     pub(super) report: Rc<Report>,
@@ -48,28 +47,23 @@ pub(super) fn Chart(ChartProps { report, on_open }: &ChartProps) -> Html {
     let pointer = use_state_eq(|| None);
 
     // Converts a mouse event's position to the picture's coordinates.
-    let position = Callback::from({
-        let node = node.clone();
-        move |event: MouseEvent| {
-            let area = node.cast::<Element>()?.get_bounding_client_rect();
-            let within = |position: i32, start: f64| ((f64::from(position) - start) / scale).round() as i32;
-            Some((within(event.client_x(), area.left()), within(event.client_y(), area.top())))
-        }
-    });
+    let chart = node.clone();
+    let position = move |event: MouseEvent| {
+        let area = chart.cast::<Element>()?.get_bounding_client_rect();
+        let within = |position: i32, start: f64| ((f64::from(position) - start) / scale).round() as i32;
+        Some((within(event.client_x(), area.left()), within(event.client_y(), area.top())))
+    };
     let onclick = Callback::from({
-        let position = position.clone();
-        let drawn = drawn.clone();
-        let on_open = on_open.clone();
+        let (position, drawn, on_open) = (position.clone(), drawn.clone(), on_open.clone());
         move |event| {
-            if let Some(target) = position.emit(event).and_then(|(x, y)| drawn.picture.target_at(x, y)) {
+            if let Some(target) = position(event).and_then(|(x, y)| drawn.picture.target_at(x, y)) {
                 on_open.emit(target.pick);
             }
         }
     });
     let target = pointer.and_then(|(x, y)| drawn.picture.target_at(x, y));
-    let set_pointer = Callback::from(move |position| pointer.set(position));
-    let onmousemove = set_pointer.reform(move |event| position.emit(event));
-    let onmouseleave = set_pointer.reform(|_| None);
+    let onmousemove = state_setter(&pointer, position);
+    let onmouseleave = state_setter(&pointer, |_: MouseEvent| None);
 
     let [down, across] = report.figure.as_ref().map(Figure::titles).unwrap_or_default();
     let label = text!("lab.chart-label", down = plain(down), across = plain(across));
@@ -100,8 +94,7 @@ fn mark_button(
 ) -> Option<Html> {
     let index = focused.filter(|index| *index < picture.targets.len()).unwrap_or(0);
     let target = picture.targets.get(index)?;
-    let setter = focused.setter();
-    let set_focused = Callback::from(move |index| setter.set(index));
+    let set_focused = state_setter(focused, |index| index);
     let picture = picture.clone();
     let onkeydown = set_focused.filter_reform(move |event| picture.neighbour(index, take_arrow(&event)?).map(Some));
     let pick = target.pick;

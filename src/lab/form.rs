@@ -139,7 +139,6 @@ impl Form<'_> {
     }
 }
 
-/// The properties of [`Items`].
 #[derive(PartialEq, Properties)]
 pub(super) struct ItemsProps {
     pub(super) items: Vec<Html>,

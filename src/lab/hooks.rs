@@ -1,13 +1,13 @@
 //! Loads the run that an experiment is about, and the job that executes it.
 
 use crate::store::Store;
+use crate::ui::hooks::use_loaded;
 use crate::workers::Job;
 use consistory_lab::experiments::{Address, Subject, Work};
 use consistory_scene::Text;
 use consistory_session::SessionError;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The number of earlier jobs whose results are kept, so that the user can open a run and come back.
@@ -125,27 +125,4 @@ pub(super) fn use_start(job: &Loaded<Job>, starts_at_once: bool) -> Callback<Mou
         }
     });
     Callback::from(move |_| is_wanted.set(true))
-}
-
-/// Loads a value whenever its key changes.
-#[hook]
-fn use_loaded<K, T, L, F>(key: K, load: L) -> Loaded<T>
-where
-    K: Clone + PartialEq + 'static,
-    T: 'static,
-    L: FnOnce(K) -> F + 'static,
-    F: Future<Output = Result<Rc<T>, SessionError>> + 'static,
-{
-    let update = use_force_update();
-    let slot = use_memo(key, |key| {
-        let slot = Rc::new(RefCell::new(None));
-        let loading = load(key.clone());
-        let target = slot.clone();
-        spawn_local(async move {
-            target.replace(Some(loading.await));
-            update.force_update();
-        });
-        slot
-    });
-    slot.borrow().clone()
 }

@@ -4,30 +4,27 @@
 
 mod causes;
 mod chart;
-mod exports;
 mod find;
 mod form;
 mod hooks;
-mod lesson;
 mod published;
 mod results;
 mod strip;
 mod sweep;
 mod table;
 
-pub(crate) use lesson::LessonSweep;
 pub(crate) use strip::FuturesStrip;
 
-use crate::browser::{stylesheets, url};
+use crate::browser::url;
 use crate::store::{Store, ViewChange};
-use crate::ui::elements::empty;
+use crate::ui::elements::{button, empty};
 use crate::ui::form::input_value;
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::tabs::{TabRow, tabs};
 use crate::{i18n, workers};
 use consistory_lab::experiments::{Address, Choice, Subject, Tool};
 use consistory_scene::{Text, text};
-use consistory_session::{Session, SessionError, gallery, register_words};
+use consistory_session::{Session, SessionError, gallery};
 use form::Form;
 use hooks::{use_subject, with_open_run};
 use results::Results;
@@ -45,11 +42,8 @@ thread_local! {
 /// Adds the laboratory's strings and style sheet to the page, once.
 pub(crate) fn install() {
     static INSTALL: Once = Once::new();
-    INSTALL.call_once(|| {
-        [consistory_lab::experiments::WORDS, WORDS].into_iter().for_each(register_words);
-        // Fails only in browsers that are too old to start the page.
-        let _ = stylesheets::adopt(include_str!("../../styles/lab.css"));
-    });
+    let words = [consistory_lab::experiments::WORDS, WORDS];
+    crate::ui::install(&INSTALL, &words, include_str!("../../styles/lab.css"));
 }
 
 /// The laboratory at the address that the view names.
@@ -68,14 +62,11 @@ pub(crate) fn Laboratory() -> Html {
     shown.replace(subject.clone());
     let address = published::with_default(address);
     use_effect_with((), |()| workers::prepare());
-    use_effect_with(address.clone(), {
-        let store = store.clone();
-        move |address| {
-            store.write_dialog_url(&address.canonical().to_string());
-            let is_about_open_run = store.link().as_deref() == Some(address.get("run"))
-                || with_open_run(&store, Address::default()).get("run") == address.get("run");
-            PREVIOUS.set(is_about_open_run.then(|| (store.run_id(), address.clone())));
-        }
+    use_effect_with((store.clone(), address.clone()), |(store, address)| {
+        store.write_dialog_url(&address.canonical().to_string());
+        let is_about_open_run = store.link().as_deref() == Some(address.get("run"))
+            || with_open_run(store, Address::default()).get("run") == address.get("run");
+        PREVIOUS.set(is_about_open_run.then(|| (store.run_id(), address.clone())));
     });
 
     let form = &Form { store, address: &address };
@@ -166,4 +157,22 @@ fn problem(store: &Store, problem: Option<&SessionError>) -> Html {
 /// Returns the change that shows an address in the laboratory.
 fn show(address: &Address) -> ViewChange {
     ViewChange::Lab(address.to_string())
+}
+
+/// A sweep within a lesson, whose address is in the context.
+#[component]
+pub(crate) fn LessonSweep() -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let chart = use_state_eq(|| None);
+    let mut address = use_context::<Address>().expect("the lesson provides an address");
+    if let Some(chart) = &*chart {
+        address = address.with("chart", [chart]);
+    }
+    let open = store.action(show(&address));
+    html! {
+        <section class="lab-lesson" aria-label={store.word("lab.tab.sweep")}>
+            <Results {address} is_in_lesson=true on_chart={Callback::from(move |id: String| chart.set(Some(id)))} />
+            { button(store, "button button-small", "lab.open-lab", open) }
+        </section>
+    }
 }

@@ -2,23 +2,25 @@
 
 use super::chart::Chart;
 use super::hooks::{use_job, use_start};
+use super::problem;
 use super::table::RunTable;
-use super::{exports, problem};
+use crate::browser::url;
+use crate::dialogs::clipboard::CopyField;
+use crate::dialogs::{dialog_colour, download_button};
 use crate::i18n::{self, count};
 use crate::store::{Store, ViewChange};
-use crate::ui::elements::{aria_bool, button};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::elements::{button, toggle_button};
+use crate::ui::hooks::{Watch, state_setter, use_store};
 use crate::workers::{Job, Status};
 use consistory_kernel::ProcessId;
 use consistory_lab::experiments::{Address, Pick, Report, Tool};
-use consistory_scene::{Arg, text};
+use consistory_scene::{Arg, Text, text};
 use consistory_session::SessionError;
 use consistory_session::words::Language;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The properties of [`Results`].
 #[derive(PartialEq, Properties)]
 pub(super) struct ResultsProps {
     pub(super) address: Address,
@@ -39,14 +41,11 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
     let loaded = use_job(store, address);
     let job = loaded.clone().and_then(Result::ok);
     let (status, added) = job.as_ref().map(|job| (job.status(), job.schedule().added())).unzip();
-    let report = use_memo(
-        (job.clone(), added, address.get("chart").to_owned(), store.language()),
-        |(job, _, chart, language)| {
-            job.as_ref()
-                .map(|job| job.experiment().report(chart, &|text| i18n::text(*language, names, text)))
-                .unwrap_or_default()
-        },
-    );
+    let report_key = (job.clone(), added, address.get("chart").to_owned(), store.language());
+    let report = use_memo(report_key, |(job, _, chart, language)| {
+        let translate = |text: &Text| i18n::text(*language, names, text);
+        job.as_ref().map(|job| job.experiment().report(chart, &translate)).unwrap_or_default()
+    });
     let has_table = use_state_eq(|| false);
     let refusal = use_state_eq(|| None);
     let on_open = store.callback({
@@ -86,10 +85,8 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
         _ => Option::clone(&refusal),
     };
     let has_chart = report.figure.is_some() && (added > Some(0) || address.tool == Tool::Published);
-    let ontoggle = Callback::from({
-        let has_table = has_table.setter();
-        move |event: Event| has_table.set(event.target_unchecked_into::<web_sys::Element>().has_attribute("open"))
-    });
+    let is_open = |event: Event| event.target_unchecked_into::<web_sys::Element>().has_attribute("open");
+    let ontoggle = state_setter(&has_table, is_open);
     let charted_job = if has_chart { job.as_ref() } else { None };
     let exported_job = if *is_in_lesson { None } else { job.as_ref() };
     let sentences: &[String] = if is_running { &[] } else { &report.sentences };
@@ -129,8 +126,8 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
                 </details>
             }
             if let Some(job) = exported_job {
-                { has_chart.then(|| exports::buttons(store, job, &report)) }
-                <exports::Sharing job={job.clone()} address={address.clone()} />
+                { has_chart.then(|| export_buttons(store, job, &report)) }
+                <Sharing job={job.clone()} address={address.clone()} />
             }
         </div>
     }
@@ -197,13 +194,12 @@ pub(super) fn progress(store: &Store, job: &Job) -> Html {
 fn chart_buttons(store: &Store, job: &Job, chosen: &str, on_chart: &Callback<String>) -> Html {
     let charts = job.experiment().charts();
     let chosen = charts.iter().position(|chart| chart.id.eq_ignore_ascii_case(chosen)).unwrap_or(0);
+    let class = "button button-small";
     html! {
         if charts.len() > 1 {
             <div class="actions" role="group" aria-label={store.word("lab.chart")}>
                 for (index, (name, id)) in charts.into_iter().map(|chart| (store.text(&chart.name), chart.id)).enumerate() {
-                    <button type="button" class="button button-small" aria-pressed={aria_bool(index == chosen)} onclick={on_chart.reform(move |_| id.clone())}>
-                        { name }
-                    </button>
+                    { toggle_button(class, name, index == chosen, on_chart.reform(move |_| id.clone())) }
                 }
             </div>
         }
@@ -221,5 +217,45 @@ fn extremes(store: &Store, report: &Report, on_open: &Callback<Pick>) -> Html {
                 }
             </div>
         }
+    }
+}
+
+/// The width of an exported chart, in pixels.
+const EXPORT_WIDTH: u16 = 720;
+
+/// Renders the buttons that download the result so far.
+fn export_buttons(store: &Store, job: &Rc<Job>, report: &Rc<Report>) -> Html {
+    let (job, report) = (job.clone(), report.clone());
+    let svg = move |_: &Store| {
+        Some(report.figure.as_ref()?.draw(EXPORT_WIDTH).svg(&|name| dialog_colour(name).unwrap_or_default()))
+    };
+    html! {
+        <div class="actions">
+            { download_button(store, "lab.csv", "consistory-lab.csv", move |_| job.experiment().csv()) }
+            { download_button(store, "lab.svg", "consistory-lab.svg", svg.clone()) }
+            { download_button(store, "lab.png", "consistory-lab.png", svg) }
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct SharingProps {
+    job: Rc<Job>,
+    address: Address,
+}
+
+/// The link and the command of an experiment.
+#[component]
+fn Sharing(SharingProps { job, address }: &SharingProps) -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let (link, command) = (url::full_page(&address.to_string()), job.experiment().command());
+    html! {
+        <div class="lab-sharing">
+            <CopyField id="lab-link" label="share.link" note={store.word("lab.link-note")} value={link} />
+            if let Some(value) = command {
+                <CopyField id="lab-command" label="lab.command" button="lab.copy-command" rows=3 {value}
+                    note={store.word("lab.command-note")} />
+            }
+        </div>
     }
 }

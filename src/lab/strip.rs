@@ -26,13 +26,9 @@ pub(crate) fn FuturesStrip() -> Html {
     let asked = use_memo(store.read_view(|view| view.futures.clone()), |fragment| {
         (with_open_run(store, fragment.as_deref().and_then(|url| Address::parse(url).ok()).unwrap_or_default()), branch)
     });
-    let close = store.callback(|store, ()| store.update_view(ViewChange::Futures(None)));
-    use_effect_with(asked.1 == branch, {
-        let close = close.clone();
-        move |is_same| {
-            if !is_same {
-                close.emit(());
-            }
+    use_effect_with((store.clone(), asked.1 == branch), |(store, is_same)| {
+        if !is_same {
+            store.update_view(ViewChange::Futures(None));
         }
     });
     let content = match use_subject(store, &asked.0) {
@@ -43,7 +39,7 @@ pub(crate) fn FuturesStrip() -> Html {
     html! {
         <section class="lab-strip" aria-label={store.word("safety.causes")}>
             { content }
-            { icon_button(store, Icon::Close, "dialog.close", close.reform(|_| ())) }
+            { icon_button(store, Icon::Close, "dialog.close", store.action(ViewChange::Futures(None))) }
         </section>
     }
 }

@@ -5,7 +5,6 @@ use consistory_lab::experiments::{Choice, Subject};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// The maximum number of varied parameters.
 const VARIED_MAX: usize = 2;
 
 pub(super) fn fields(form: &Form<'_>, subject: &Subject) -> Html {

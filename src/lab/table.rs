@@ -14,7 +14,6 @@ const NARROW_COLUMNS_MAX: usize = 4;
 /// A cell's position in the table: `[row, column]`.
 type Position = [usize; 2];
 
-/// The properties of [`RunTable`].
 #[derive(PartialEq, Properties)]
 pub(super) struct RunTableProps {
     pub(super) report: Rc<Report>,
@@ -23,7 +22,6 @@ pub(super) struct RunTableProps {
     pub(super) on_open: Callback<Pick>,
 }
 
-/// One table of a report.
 #[component]
 pub(super) fn RunTable(RunTableProps { report, index, on_open }: &RunTableProps) -> Html {
     let store = &use_store(Watch::SETTINGS);

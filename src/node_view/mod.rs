@@ -7,12 +7,11 @@ mod toolbar;
 
 pub(crate) use timeline::NodeTimeline;
 
-use crate::browser::stylesheets;
 use crate::cluster::ClusterView;
 use crate::store::Store;
 use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
 use crate::ui::lazy::Framed;
-use consistory_session::{Topics, register_words};
+use consistory_session::Topics;
 use figure::{ComparedViews, OwnView};
 use std::sync::Once;
 use yew::prelude::*;
@@ -23,14 +22,10 @@ const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/node_
 /// default font size.
 const BESIDE_WIDTH_MIN: f64 = 1_000.0;
 
-/// Registers the strings and the style sheet.
 pub(crate) fn install() {
     static INSTALL: Once = Once::new();
-    INSTALL.call_once(|| {
-        [consistory_session::node_view::WORDS, WORDS].into_iter().for_each(register_words);
-        // Fails only in browsers that are too old to start the page.
-        let _ = stylesheets::adopt(include_str!("../../styles/node-view.css"));
-    });
+    let words = [consistory_session::node_view::WORDS, WORDS];
+    crate::ui::install(&INSTALL, &words, include_str!("../../styles/node-view.css"));
 }
 
 /// The toolbar, and the figure of what the chosen node knows. If the user reveals the whole cluster, the cluster is

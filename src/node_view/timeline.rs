@@ -30,13 +30,10 @@ pub(crate) fn NodeTimeline() -> Html {
         let history = history.clone();
         move |store, direction| move_cursor(store, &history, node, direction)
     });
-    use_effect_with((store.run_id(), node), {
-        let store = store.clone();
-        let on_move = on_move.clone();
-        move |_| {
-            let listener = listen_to_arrows(store, on_move);
-            move || drop(listener)
-        }
+    let (listening, on_arrow) = (store.clone(), on_move.clone());
+    use_effect_with((store.run_id(), node), move |_| {
+        let listener = listen_to_arrows(listening, on_arrow);
+        move || drop(listener)
     });
     let history = history.borrow();
     let revision = use_revision(store, Topics::TIMELINE);

@@ -2,8 +2,8 @@
 //! the view.
 
 use crate::store::viewer::Viewer;
-use crate::store::{Dialog, Store, ViewChange};
-use crate::ui::elements::{aria_bool, button, symbol_button, text_button};
+use crate::store::{Dialog, Store};
+use crate::ui::elements::{button, dialog_button, symbol_button, text_button, toggle_button};
 use crate::ui::form::{choices, input_value};
 use crate::ui::icons::{Icon, icon};
 use consistory_course::OwnGame;
@@ -11,8 +11,9 @@ use consistory_course::exercise::Topic;
 use consistory_kernel::BranchId;
 use consistory_scene::text;
 use consistory_session::comparison::ComparisonRun;
-use consistory_session::{Command, LiveRun, Opened, Overrides, SessionError, Source, ViewState, codec};
-use consistory_session::{open_run, open_saved};
+use consistory_session::{
+    Command, LiveRun, Opened, Overrides, SessionError, Source, ViewState, codec, open_run, open_saved,
+};
 use yew::prelude::*;
 
 /// Renders the toolbar. The calling component must re-render when the store's view changes.
@@ -22,25 +23,22 @@ pub(super) fn toolbar(store: &Store, viewer: Viewer) -> Html {
     let is_comparison = store.read(|session| session.as_contest().is_some());
     let toggled_viewer = Viewer { is_revealed: !viewer.is_revealed, ..viewer };
     let shows_action_buttons = viewer.is_revealed && store.is_full_page();
-    let dialog_button = |title, dialog| button(store, "button", title, store.action(ViewChange::Open(dialog)));
+    let toggle = store.callback(move |store, _| store.set_viewer(Some(toggled_viewer)));
     let leave = |store: &Store, _| store.view_as(None);
     html! {
         <div class="node-toolbar">
             if !is_question_open {
                 <label>{ store.word("node-view.view-as") }{ node_choices(store, viewer) }</label>
                 if !is_comparison {
-                    <button type="button" class="button" aria-pressed={aria_bool(viewer.is_revealed)}
-                        onclick={store.callback(move |store, _| store.set_viewer(Some(toggled_viewer)))}>
-                        { store.word("node-view.reveal") }
-                    </button>
+                    { toggle_button("button", store.word("node-view.reveal"), viewer.is_revealed, toggle) }
                 }
                 if !is_comparison && store.is_full_page() {
                     { play_button(store, viewer) }
                 }
                 if shows_action_buttons {
                     <div class="node-actions">
-                        { dialog_button("header.request", Dialog::Request) }
-                        { dialog_button("header.faults", Dialog::Faults) }
+                        { dialog_button(store, "button", "header.request", Dialog::Request) }
+                        { dialog_button(store, "button", "header.faults", Dialog::Faults) }
                         if let Some(parent) = store.read_run(parent_branch).flatten() {
                             { button(store, "button", "node-view.beside", store.callback(move |store, _| compare_with(store, parent))) }
                         }
@@ -99,12 +97,8 @@ fn compare_with(store: &Store, branch: BranchId) {
     let Some(saved) = store.snapshot() else { return };
     match comparison_of_branches(&saved, branch) {
         Ok(comparison) => {
-            store.show_run(Opened {
-                session: Box::new(comparison),
-                view: ViewState::default(),
-                notice: None,
-                unmet: Vec::new(),
-            });
+            let session = Box::new(comparison);
+            store.show_run(Opened { session, view: ViewState::default(), notice: None, unmet: Vec::new() });
             store.view_as(node);
         }
         Err(problem) => store.show_problem(problem),

@@ -1,11 +1,21 @@
 //! Buttons that act on a node or a client. The calling component must watch the scene.
 
+/// Returns the key of a status's name.
+pub(crate) fn status_word(status: Status) -> &'static str {
+    match status {
+        Status::Up => "status.up",
+        Status::Crashed => "status.crashed",
+        Status::Paused => "status.paused",
+        Status::Absent => "kernel.status.absent",
+    }
+}
+
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::byzantine::behaviour_buttons;
 use crate::ui::elements::{button, row};
 use crate::ui::form::{choices, input_value};
 use consistory_grading::Kind;
-use consistory_kernel::{DiskOutcome, Edit, Ppm, ProcessId};
+use consistory_kernel::{DiskOutcome, Edit, ProcessId};
 use consistory_scene::{Status, Text, sort, text};
 use consistory_session::EditCommand;
 use yew::prelude::*;
@@ -50,14 +60,7 @@ pub(crate) fn process_actions(store: &Store, id: ProcessId) -> Html {
 
 /// The selectable clock skews, in parts per million.
 const RATES_PPM: [i32; 7] = [-200_000, -100_000, -20_000, 0, 20_000, 100_000, 200_000];
-
-/// One percent, in parts per million.
-const PERCENT: Ppm = 10_000;
-
-/// Formats parts per million as a percentage without trailing zeros.
-fn percent(ppm: Ppm) -> String {
-    (f64::from(ppm) / f64::from(PERCENT)).to_string()
-}
+const PPM_PER_PERCENT: f64 = 10_000.0;
 
 fn rate_text(ppm: i32) -> Text {
     let key = match ppm.signum() {
@@ -65,7 +68,7 @@ fn rate_text(ppm: i32) -> Text {
         1 => "faults.clock-fast",
         _ => "faults.clock-slow",
     };
-    text!(key, percent = percent(ppm.unsigned_abs()))
+    text!(key, percent = (f64::from(ppm.unsigned_abs()) / PPM_PER_PERCENT).to_string())
 }
 
 /// Renders the selector of a node's clock rate, or nothing for a client, whose clock is never read. `id_prefix` makes

@@ -103,11 +103,7 @@ fn button(store: &Store, matrix: &AnomalyMatrix, (row, column): (&Row, &Column),
         }
         store.open(&address);
     });
-    html! {
-        <button type="button" {class} title={label.clone()} aria-label={label} {onclick}>
-            { symbol }
-        </button>
-    }
+    html! { <button type="button" {class} title={label.clone()} aria-label={label} {onclick}>{ symbol }</button> }
 }
 
 fn legend(store: &Store, matrix: &AnomalyMatrix) -> Html {

@@ -1,9 +1,10 @@
 //! A protocol's board: a table of the data that each process holds.
 
+use super::matrix::cell_classes;
 use super::widgets::widget;
 use crate::i18n::count;
 use crate::store::Store;
-use crate::ui::elements::tone_class;
+use crate::ui::elements::scroll_region;
 use consistory_scene::{Board, Cell, Strip, text};
 use yew::prelude::*;
 
@@ -18,9 +19,7 @@ pub(super) fn board(store: &Store, board: &Board) -> Html {
             if board.columns.is_empty() {
                 if !board.rows.is_empty() { <p class="empty">{ store.word("board.empty") }</p> }
             } else {
-                <div class="scroll-x" tabindex="0" role="region" aria-label={store.word("board.caption")}>
-                    { table(store, board) }
-                </div>
+                { scroll_region(store, "board.caption", table(store, board)) }
             }
             <p class="note">
                 { store.word(board.says) }
@@ -59,14 +58,8 @@ fn table(store: &Store, board: &Board) -> Html {
 
 /// Renders a cell, with its content as the tooltip.
 fn cell(store: &Store, cell: &Cell) -> Html {
-    let class = classes!(
-        "cell",
-        tone_class(cell.tone),
-        if cell.committed { "cell-committed" } else { "cell-open" },
-        cell.applied.then_some("cell-applied")
-    );
     let title = format!("{}: {}", cell.index, store.text(&cell.title));
-    html! { <span key={cell.index} {class} {title}>{ cell.label.clone() }</span> }
+    html! { <span key={cell.index} class={cell_classes(cell)} {title}>{ cell.label.clone() }</span> }
 }
 
 fn cells(store: &Store, strip: &Strip) -> Html {

@@ -2,8 +2,10 @@
 
 use crate::i18n::{count, milliseconds};
 use crate::store::{Store, ViewChange};
-use crate::ui::elements::{aria_bool, button, empty, roving_row_button};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::elements::{aria_bool, button, empty, roving_row_button, row_button};
+use crate::ui::form::switch;
+use crate::ui::hooks::{Watch, state_setter, use_store};
+use consistory_kernel::Time;
 use consistory_scene::{FeedLine, text};
 use consistory_session::views::repeats::{group_repeats, is_loss};
 use consistory_session::{Command, Selection, Topics};
@@ -20,6 +22,13 @@ pub(crate) fn keyed(lines: &[FeedLine]) -> impl Iterator<Item = (String, bool, &
         let is_last = lines.get(position + 1).is_none_or(|next| next.step != line.step);
         (format!("{}-{before}", line.step.0), is_last, line)
     })
+}
+
+/// Renders an event's time and its description as a button that goes there.
+pub(crate) fn event_button(store: &Store, time: Time, description: Html, go: Callback<MouseEvent>) -> Html {
+    let content =
+        html! { <><span class="event-time">{ milliseconds(store.language(), time) }</span>{ description }</> };
+    row_button("line-button event-button", Some(store.word("feed.go")), None, content, go)
 }
 
 /// Renders one line of the feed. Selecting it explains the step and, if `has_go_button`, shows a button that goes
@@ -94,8 +103,8 @@ fn repeats(
     let is_same = lines.iter().all(|(line, ..)| line.text == newest.text);
     let text = if is_same || !is_loss(newest) { store.text(&newest.text) } else { store.word("feed.lost") };
     let times = store.text(&text!("feed.times", count = count(lines.len())));
-    let (state, toggled) = (open.clone(), (!is_open).then(|| key.clone()));
-    let toggle = Callback::from(move |_: MouseEvent| state.set(toggled.clone()));
+    let toggled = (!is_open).then(|| key.clone());
+    let toggle = state_setter(open, move |_: MouseEvent| toggled.clone());
     let selection = store.read_view(|view| view.selection);
     html! {
         <li {key} class="event">
@@ -126,7 +135,6 @@ pub(crate) fn Feed() -> Html {
     let selection = store.read_view(|view| view.selection);
     let (lines, groups, earlier) = read(store, limit, details);
     let keyed_lines: Vec<_> = keyed(&lines).map(|(key, is_last, line)| (line, key, is_last)).collect();
-    let toggle = Callback::from(move |_: Event| shows_details.set(!details));
     let more = Callback::from(move |_: MouseEvent| line_limit.set(limit + PAGE_SIZE));
     let is_selected = |line: &FeedLine| selection == Some(Selection::Step(line.step));
     let empty_key = if details { "feed.empty-start" } else { "feed.empty-notable" };
@@ -134,10 +142,7 @@ pub(crate) fn Feed() -> Html {
         <section class="feed" aria-labelledby="feed-title">
             <div class="panel-head">
                 <h2 id="feed-title" class="sr-only">{ store.word("feed.title") }</h2>
-                <label class="switch">
-                    <input type="checkbox" role="switch" checked={details} onchange={toggle} />
-                    <span>{ store.word("feed.details") }</span>
-                </label>
+                { switch(store, "feed.details", &shows_details) }
             </div>
             if lines.is_empty() {
                 { empty(store, empty_key) }

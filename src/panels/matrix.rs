@@ -2,7 +2,7 @@
 
 use super::board::board;
 use crate::store::{Store, ViewChange};
-use crate::ui::elements::{empty, row_button, tone_class};
+use crate::ui::elements::{empty, row_button, scroll_region, tone_class};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::lazy::{LazyId, lazy};
 use consistory_kernel::Time;
@@ -39,20 +39,19 @@ fn cell_title(store: &Store, kind: LogKind, cell: &Cell, commit: Option<(Time, b
     title
 }
 
+pub(super) fn cell_classes(cell: &Cell) -> Classes {
+    let state = if cell.committed { "cell-committed" } else { "cell-open" };
+    classes!("cell", tone_class(cell.tone), state, cell.applied.then_some("cell-applied"))
+}
+
 /// Renders a log cell, or an empty slot for `None`.
 pub(super) fn cell_html(store: &Store, kind: LogKind, cell: Option<&Cell>, commit: Option<(Time, bool)>) -> Html {
     let Some(cell) = cell else {
         return html! { <span class="cell cell-empty"><span class="sr-only">{ store.word("matrix.empty-cell") }</span></span> };
     };
-    let class = classes!(
-        "cell",
-        tone_class(cell.tone),
-        if cell.committed { "cell-committed" } else { "cell-open" },
-        cell.applied.then_some("cell-applied")
-    );
     let title = cell_title(store, kind, cell, commit);
     html! {
-        <span {class} title={title.clone()}>
+        <span class={cell_classes(cell)} title={title.clone()}>
             <span aria-hidden="true">{ cell.label.clone() }</span>
             <span class="sr-only">{ title }</span>
         </span>
@@ -103,11 +102,7 @@ fn table(store: &Store, matrix: &Matrix) -> Html {
                     }
                 </tr>
             </thead>
-            <tbody>
-                for row in &matrix.rows {
-                    { row_html(store, matrix, row) }
-                }
-            </tbody>
+            <tbody>for row in &matrix.rows { { row_html(store, matrix, row) } }</tbody>
         </table>
     }
 }
@@ -149,9 +144,7 @@ fn logs(store: &Store, matrix: &Matrix) -> Html {
     }
     html! {
         <>
-            <div class="scroll-x" tabindex="0" role="region" aria-label={store.word("matrix.caption")}>
-                { table(store, matrix) }
-            </div>
+            { scroll_region(store, "matrix.caption", table(store, matrix)) }
             <ul class="legend">
                 for (class, word) in legend(matrix.kind).iter().copied() {
                     <li key={word}><span {class} aria-hidden="true"></span>{ store.word(word) }</li>

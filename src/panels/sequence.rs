@@ -23,7 +23,6 @@ const EXPORT_WIDTH: f64 = 820.0;
 /// During playback, the diagram follows the run once in this many events.
 const EVENTS_PER_UPDATE: u32 = 16;
 
-/// Returns the diagram as an SVG document.
 fn document(store: &Store, sequence: &Sequence, colours: &Colours) -> String {
     let drawn = sequence.draw_tall(EXPORT_WIDTH, &|text: &Text| store.text(text));
     schematic(&drawn, &store.word("panel.sequence"), colours)
@@ -72,12 +71,9 @@ pub(crate) fn SequencePanel() -> Html {
     let print = store.callback(move |store, _| print(store, printed.clone()));
     let save = store.callback(move |store, _| {
         if let Some(colours) = probe.cast::<HtmlElement>().as_ref().and_then(theme_colours) {
+            let svg = embed_font(&document(store, &saved, &colours));
             // A download that the browser refuses is ignored.
-            let _ = download(
-                "consistory-sequence.svg",
-                embed_font(&document(store, &saved, &colours)).as_bytes(),
-                "image/svg+xml",
-            );
+            let _ = download("consistory-sequence.svg", svg.as_bytes(), "image/svg+xml");
         }
     });
     let picture = sequence.draw_tall(f64::from(width.max(1)), &|text: &Text| store.text(text));

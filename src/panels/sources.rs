@@ -25,18 +25,17 @@ pub(crate) fn works(store: &Store) -> Html {
             <summary>{ store.text(&title) }</summary>
             <ul class="plain-list">
                 for work in &works {
-                    <li>{ work.citation.clone() }{ " " }{ link(work, work.address.unwrap_or_default().to_owned()) }</li>
+                    <li>{ &work.citation }{ " " }{ link(work) }</li>
                 }
             </ul>
         </details>
     }
 }
 
-fn link(work: &Reference, text: String) -> Html {
+fn link(work: &Reference) -> Html {
+    let title = work.citation.clone();
     match work.address {
-        Some(address) => {
-            html! { <a href={address} target="_blank" rel="noopener" title={work.citation.clone()}>{ text }</a> }
-        }
-        None => html! { <span title={work.citation.clone()}>{ text }</span> },
+        Some(address) => html! { <a href={address} target="_blank" rel="noopener" {title}>{ address }</a> },
+        None => html! { <span {title}></span> },
     }
 }

@@ -6,6 +6,7 @@ use crate::store::settings::SettingChange;
 use crate::timeline::actions::caption_button;
 use crate::timeline::narration::{interruption, split_current};
 use crate::ui::elements::{empty, roving_row_button, text_button, with_terms};
+use crate::ui::form::switch_with;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, Text, text};
@@ -45,15 +46,9 @@ fn next_line_button(store: &Store, time: Time) -> Html {
 fn pause_switch(store: &Store) -> Html {
     let on = store.settings().pauses_at_narration;
     let toggle = store.callback(move |store, _: Event| store.update_settings(SettingChange::PausesAtNarration(!on)));
-    html! {
-        <label class="switch">
-            <input type="checkbox" role="switch" checked={on} onchange={toggle} />
-            <span>{ store.word("story.stops") }</span>
-        </label>
-    }
+    switch_with(store, None, "story.stops", on, toggle)
 }
 
-/// Renders the suggestion of what to try.
 fn suggestion(store: &Store, hint: &Text) -> Html {
     html! {
         <div class="story-hint">
@@ -99,14 +94,11 @@ pub(crate) fn Story() -> Html {
     let (lines, next) = listed_lines(store, &story);
 
     // Without a step bar, the last line is the current one and must stay in sight.
-    use_effect_with((!story.is_narrated).then_some(lines.len()), {
-        let node = node.clone();
-        move |count| {
-            if let Some(panel) = node.cast().and_then(|story: Element| story.parent_element())
-                && count.is_some_and(|count| count > 0)
-            {
-                panel.set_scroll_top(panel.scroll_height());
-            }
+    use_effect_with((node.clone(), (!story.is_narrated).then_some(lines.len())), |(node, count)| {
+        if let Some(panel) = node.cast().and_then(|story: Element| story.parent_element())
+            && count.is_some_and(|count| count > 0)
+        {
+            panel.set_scroll_top(panel.scroll_height());
         }
     });
 

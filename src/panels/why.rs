@@ -1,12 +1,12 @@
 //! The last lines of an answer to "why?": what happens in a replay without each fault that it blames.
 
+use crate::browser::cancellation::{CancelOnDrop, CancellationToken};
 use crate::cluster::Shared;
 use crate::store::Store;
 use crate::ui::elements::button;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::Text;
 use consistory_session::causes::{Answer, Counterfactual};
-use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -24,12 +24,12 @@ pub(crate) fn Replays() -> Html {
     use_effect_with(answer.map(Shared), {
         let (store, progress) = (store.clone(), progress.setter());
         move |answer| {
-            let is_wanted = Rc::new(Cell::new(true));
+            let task = CancelOnDrop::default();
             match answer {
-                Some(Shared(answer)) => spawn_local(replay_all(store, answer.clone(), progress, is_wanted.clone())),
+                Some(Shared(answer)) => spawn_local(replay_all(store, answer.clone(), progress, task.token())),
                 None => progress.set((Finished::new(), false)),
             }
-            move || is_wanted.set(false)
+            move || drop(task)
         }
     });
     let (finished, is_busy) = &*progress;
@@ -52,12 +52,12 @@ async fn replay_all(
     store: Store,
     answer: Rc<Answer>,
     progress: UseStateSetter<(Finished, bool)>,
-    is_wanted: Rc<Cell<bool>>,
+    task: CancellationToken,
 ) {
     let mut finished = Finished::new();
     for variation in store.read_run(|run| answer.counterfactuals(run)).unwrap_or_default() {
         progress.set((finished.clone(), true));
-        let Some(result) = store.in_background(|| variation.replay(), &|| is_wanted.get()).await else { return };
+        let Some(result) = store.in_background(|| variation.replay(), &|| !task.is_cancelled()).await else { return };
         match result {
             Ok(replay) => finished.extend(replay.map(|replay| (Rc::new(variation), replay.text))),
             Err(problem) => store.show_problem(problem),

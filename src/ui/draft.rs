@@ -50,7 +50,8 @@ pub(crate) fn delete_drafts(store: &Store, prefix: &str) {
     storing_window(store).inspect(|window| storage::remove(window, |key| key.starts_with(&prefix)));
 }
 
-fn storing_window(store: &Store) -> Option<Window> {
+/// Returns the window whose storage keeps the user's work. An embed keeps it in memory.
+pub(crate) fn storing_window(store: &Store) -> Option<Window> {
     if store.settings().embedded { None } else { web_sys::window() }
 }
 
@@ -95,7 +96,6 @@ impl DraftHandle {
         self.rerender.force_update();
     }
 
-    /// Returns a callback that changes the draft.
     pub(crate) fn callback<E>(&self, change: impl Fn(&mut Draft, E) + 'static) -> Callback<E> {
         let this = self.clone();
         Callback::from(move |event| this.update(|draft| change(draft, event)))

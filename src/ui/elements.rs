@@ -1,8 +1,7 @@
 //! Small pieces of markup that several components share.
 
-use crate::store::Store;
-use consistory_scene::Rect;
-use consistory_scene::Tone;
+use crate::store::{Dialog, Store, ViewChange};
+use consistory_scene::{Rect, Tone};
 use yew::prelude::*;
 use yew::virtual_dom::VList;
 
@@ -19,6 +18,16 @@ pub(crate) fn text_button(
     onclick: Callback<MouseEvent>,
 ) -> Html {
     html! { <button {key} type="button" {class} {onclick}>{ label }</button> }
+}
+
+/// Renders a button that shows whether its choice applies.
+pub(crate) fn toggle_button(class: &'static str, label: String, is_on: bool, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" {class} aria-pressed={aria_bool(is_on)} {onclick}>{ label }</button> }
+}
+
+/// Renders a button that opens a dialog.
+pub(crate) fn dialog_button(store: &Store, class: &'static str, title: &'static str, dialog: Dialog) -> Html {
+    button(store, class, title, store.action(ViewChange::Open(dialog)))
 }
 
 /// Renders a link within the page. A plain click calls `onclick`. A click with a modifier key is left to the browser.
@@ -108,6 +117,27 @@ pub(crate) fn empty(store: &Store, key: &'static str) -> Html {
 /// Renders a heading inside a panel.
 pub(crate) fn subtitle(store: &Store, title: &'static str) -> Html {
     html! { <h3 class="panel-subtitle">{ store.word(title) }</h3> }
+}
+
+/// Renders content that scrolls sideways, also with the keyboard. `title` is its accessible name.
+pub(crate) fn scroll_region(store: &Store, title: &'static str, content: Html) -> Html {
+    html! { <div class="scroll-x" tabindex="0" role="region" aria-label={store.word(title)}>{ content }</div> }
+}
+
+/// Renders a table in a [`scroll_region`]. `body` has its `<tbody>` elements.
+pub(crate) fn scrolling_table(
+    store: &Store,
+    class: &'static str,
+    title: &'static str,
+    headings: Vec<String>,
+    body: Html,
+) -> Html {
+    scroll_region(store, title, html! { <table {class}>{ table_head(headings) }{ body }</table> })
+}
+
+/// Renders the headings of a table's columns.
+pub(crate) fn table_head(headings: Vec<String>) -> Html {
+    html! { <thead><tr>for heading in headings { <th scope="col">{ heading }</th> }</tr></thead> }
 }
 
 /// Concatenates nodes into a fragment. Nodes that come and go need keys.

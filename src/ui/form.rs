@@ -1,8 +1,10 @@
 //! Form controls, and helpers that read their values from events.
 
+use super::hooks::state_setter;
+use crate::browser::dropped;
 use crate::store::Store;
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::{File, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// Renders a form's primary button, which stays focusable while disabled. `described_by` is the id of a text that
@@ -51,6 +53,36 @@ pub(crate) fn choices(
     }
 }
 
+/// Renders a `<select>` after its label.
+pub(crate) fn labelled_choices(
+    store: &Store,
+    [id, title]: [&'static str; 2],
+    list: Vec<Choice>,
+    chosen: &str,
+    onchange: Callback<Event>,
+) -> Html {
+    html! { <>{ label(store, "", id, title) }{ choices(Some(id.to_owned()), None, list, chosen, onchange) }</> }
+}
+
+/// Returns the `keydown` handler of a field that is submitted with Enter.
+pub(crate) fn on_enter(submit: Callback<()>) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Enter" && !event.is_composing() {
+            // Submitting may move the focus to a button, which this key would then press.
+            event.prevent_default();
+            submit.emit(());
+        }
+    })
+}
+
+/// Returns the files of the input that fired an event. It is cleared, so that an edited file can be chosen again.
+pub(crate) fn take_files(event: &Event) -> Vec<File> {
+    let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return Vec::new() };
+    let files = input.files().as_ref().and_then(dropped::files_of);
+    input.set_value("");
+    files.unwrap_or_default()
+}
+
 /// Returns the value of the input or select that fired an event.
 pub(crate) fn input_value(event: &Event) -> String {
     let Some(field) = event.target() else { return String::new() };
@@ -67,10 +99,20 @@ pub(crate) fn is_checked(event: &Event) -> bool {
 
 /// Renders a labelled switch that shows and sets a state.
 pub(crate) fn switch(store: &Store, title: &'static str, state: &UseStateHandle<bool>) -> Html {
-    let setter = state.setter();
+    switch_with(store, None, title, **state, state_setter(state, |event| is_checked(&event)))
+}
+
+/// Renders a labelled switch whose value is kept elsewhere.
+pub(crate) fn switch_with(
+    store: &Store,
+    id: Option<&'static str>,
+    title: &'static str,
+    checked: bool,
+    onchange: Callback<Event>,
+) -> Html {
     html! {
         <label class="switch">
-            <input type="checkbox" role="switch" checked={**state} onchange={move |event| setter.set(is_checked(&event))} />
+            <input {id} type="checkbox" role="switch" {checked} {onchange} />
             <span>{ store.word(title) }</span>
         </label>
     }

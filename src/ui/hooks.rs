@@ -5,7 +5,9 @@ use crate::store::Store;
 use crate::store::listeners::Subscription;
 use consistory_kernel::PlayMode;
 use consistory_session::Topics;
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The changes in the store that re-render a component. A change of settings always does.
@@ -18,7 +20,6 @@ pub(crate) struct Watch {
 }
 
 impl Watch {
-    /// Watches only the settings.
     pub(crate) const SETTINGS: Self = Self::topics(Topics::NONE);
     pub(crate) const VIEW: Self = Self::SETTINGS.and_view();
     /// Watches the cursor's time, which is reported at most ten times a second during playback.
@@ -29,7 +30,6 @@ impl Watch {
         Self { topics, view: false, clock: false, pointing: false }
     }
 
-    /// Also watches the view.
     pub(crate) const fn and_view(self) -> Self {
         Self { view: true, ..self }
     }
@@ -126,4 +126,46 @@ pub(crate) fn use_play_mode(store: &Store) -> Option<PlayMode> {
         move || drop(subscription)
     });
     store.play_mode()
+}
+
+/// Loads a value whenever its key changes. Returns `None` while it is being loaded.
+#[hook]
+pub(crate) fn use_loaded<K, T, L, F>(key: K, load: L) -> Option<T>
+where
+    K: Clone + PartialEq + 'static,
+    T: Clone + 'static,
+    L: FnOnce(K) -> F + 'static,
+    F: Future<Output = T> + 'static,
+{
+    let update = use_force_update();
+    let slot = use_memo(key, |key| {
+        let slot = Rc::new(RefCell::new(None));
+        let loading = load(key.clone());
+        let target = slot.clone();
+        spawn_local(async move {
+            target.replace(Some(loading.await));
+            update.force_update();
+        });
+        slot
+    });
+    slot.borrow().clone()
+}
+
+/// Returns a callback that sets a state to the value that it derives from its input.
+pub(crate) fn state_setter<T: 'static, E>(state: &UseStateHandle<T>, value: impl Fn(E) -> T + 'static) -> Callback<E> {
+    let setter = state.setter();
+    Callback::from(move |input| setter.set(value(input)))
+}
+
+/// Returns a callback that changes a state in place.
+pub(crate) fn state_updater<T: Clone + 'static, E>(
+    state: &UseStateHandle<T>,
+    change: impl Fn(&mut T, E) + 'static,
+) -> Callback<E> {
+    let state = state.clone();
+    Callback::from(move |input| {
+        let mut changed = T::clone(&state);
+        change(&mut changed, input);
+        state.set(changed);
+    })
 }

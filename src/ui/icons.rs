@@ -4,7 +4,6 @@ use super::elements::symbol_button;
 use crate::store::Store;
 use yew::prelude::*;
 
-/// An icon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Icon {
     /// A triangle: playback starts.

@@ -17,7 +17,6 @@ pub(crate) struct MenuButton {
     pub(crate) class: &'static str,
 }
 
-/// Renders a button and its popover.
 pub(crate) fn menu(button: MenuButton, content: Html) -> Html {
     menu_with(button, None, content)
 }

@@ -9,3 +9,17 @@ pub(crate) mod icons;
 pub(crate) mod lazy;
 pub(crate) mod menu;
 pub(crate) mod tabs;
+
+use crate::browser::stylesheets;
+use consistory_session::register_words;
+use consistory_words::Words;
+use std::sync::Once;
+
+/// Adds the strings and the style sheet of lazily loaded code to the page, unless `once` has been used before.
+pub(crate) fn install(once: &Once, words: &[Words], style_sheet: &str) {
+    once.call_once(|| {
+        words.iter().copied().for_each(register_words);
+        // Fails only in browsers that are too old to start the page.
+        let _ = stylesheets::adopt(style_sheet);
+    });
+}

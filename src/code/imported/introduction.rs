@@ -3,7 +3,7 @@
 
 use super::Files;
 use crate::code::with_code;
-use crate::dialogs::clipboard::{CopyField, CopyFieldProps};
+use crate::dialogs::clipboard::CopyField;
 use crate::ui::draft::use_draft;
 use crate::ui::elements::button;
 use crate::ui::form::label;
@@ -43,15 +43,8 @@ pub(super) fn Introduction(IntroductionProps { open_button, on_read }: &Introduc
         move |_| Ok(vec![LogFile::new(&name, draft.read_field(&paste_field).as_bytes().to_vec())?])
     });
     let (_, code) = SNIPPETS[*snippet_index];
-    let snippet = CopyFieldProps {
-        id: "log-snippet",
-        label: "log-page.snippet",
-        note: String::new(),
-        button: "workspace.copy",
-        rows: 14,
-        primary: false,
-        value: code.to_owned(),
-    };
+    let snippet =
+        html! { <CopyField id="log-snippet" label="log-page.snippet" button="workspace.copy" rows=14 value={code} /> };
     let titles = SNIPPETS.iter().map(|(name, _)| (*name).to_owned()).collect();
     let row = TabRow { id: "snippet", label: store.word("log-page.snippet"), titles, selected: *snippet_index };
     html! {
@@ -78,7 +71,7 @@ pub(super) fn Introduction(IntroductionProps { open_button, on_read }: &Introduc
                 <p>{ store.word("log-page.own") }</p>
                 <p><samp translate="no">{ STATE_LINE }</samp></p>
                 <p>{ with_code(&store.word("log-page.fields")) }</p>
-                { tabs(&row, &Callback::from(move |index| snippet_index.set(index)), html! { <CopyField ..snippet /> }) }
+                { tabs(&row, &Callback::from(move |index| snippet_index.set(index)), snippet) }
             </section>
         </main>
     }

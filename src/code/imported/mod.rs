@@ -8,14 +8,14 @@ mod verdict;
 use crate::app::header::{Content, Header};
 use crate::app::stage_corner;
 use crate::browser::dropped;
-use crate::browser::files::{read, size_of};
+use crate::browser::files::size_of;
 use crate::cluster::cluster_view;
-use crate::course::files::file_button;
+use crate::course::files::{file_button, read_file};
 use crate::course::layout::{layout_classes, use_title};
 use crate::store::course::Guard;
 use crate::store::{Dialog, Store, ViewChange};
 use crate::timeline::TimelineBar;
-use crate::ui::elements::button;
+use crate::ui::elements::{button, dialog_button};
 use crate::ui::form::{choices, input_value};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_programs::{LogFile, LogVerdict, LoggedRun, RaftLogs};
@@ -65,12 +65,10 @@ pub(super) fn LogPage() -> Html {
             Err(problem) => store.show_problem(problem),
         }
     });
-    use_effect_with((), {
-        let show = show.clone();
-        move |()| {
-            if let Some(kept) = KEPT_LOGS.take() {
-                show.emit(Ok(kept));
-            }
+    let show_kept = show.clone();
+    use_effect_with((), move |()| {
+        if let Some(kept) = KEPT_LOGS.take() {
+            show_kept.emit(Ok(kept));
         }
     });
     let on_read = show.reform(|files: Files| {
@@ -107,7 +105,7 @@ pub(super) fn LogPage() -> Html {
                 <div class="program-toolbar">
                     { run_choice(store, current, &show) }
                     { open_button }
-                    { button(store, "button", "share.export-title", store.action(ViewChange::Open(Dialog::Export))) }
+                    { dialog_button(store, "button", "share.export-title", Dialog::Export) }
                     { button(store, "button", "log-page.close", close) }
                     { totals(store, &current.logs.runs) }
                 </div>
@@ -167,8 +165,7 @@ async fn read_all(files: Vec<File>) -> Files {
     }
     let mut logs = Vec::new();
     for file in files {
-        let bytes = read(&file).await.ok_or_else(|| SessionError::new(Text::key("own.unreadable")))?;
-        logs.push(LogFile::new(&file.name(), bytes)?);
+        logs.push(LogFile::new(&file.name(), read_file(&file).await?)?);
     }
     Ok(logs)
 }
@@ -205,11 +202,7 @@ fn run_choice(
 /// Says how many of several runs have a violation, and how many are undecided.
 fn totals(store: &Store, runs: &[LoggedRun]) -> Option<Html> {
     let runs_with = |verdict| count(runs.iter().filter(|run| run.verdict() == verdict).count());
-    let text = text!(
-        "log-page.totals",
-        invalid = runs_with(LogVerdict::Invalid),
-        undecided = runs_with(LogVerdict::Undecided),
-        count = runs.len()
-    );
+    let [invalid, undecided] = [LogVerdict::Invalid, LogVerdict::Undecided].map(runs_with);
+    let text = text!("log-page.totals", invalid, undecided, count = runs.len());
     (runs.len() > 1).then(|| html! { <p class="note log-totals">{ store.text(&text) }</p> })
 }

@@ -11,7 +11,6 @@ use consistory_programs::{Address, CHALLENGES, Challenge, Options, Script, Test,
 use consistory_session::words::Language;
 use std::rc::Rc;
 
-/// A tab below the editor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Tab {
     Task,
@@ -47,7 +46,6 @@ impl TestOutcome {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct RequestId(u32);
 
-/// A test in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Testing {
     pub(super) id: RequestId,

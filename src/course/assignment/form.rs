@@ -1,9 +1,9 @@
 //! The form in which a lecturer selects and orders the items of an assignment. The form's state is kept in the page's
 //! address.
 
-use super::items::describe;
+use super::describe;
 use crate::course::layout::Page;
-use crate::course::markup::link;
+use crate::course::markup::word_link;
 use crate::course::{assign, current_address};
 use crate::store::Store;
 use crate::ui::elements::button;
@@ -20,7 +20,6 @@ use yew::prelude::*;
 /// An item of the course, with its title and its kind.
 type Offer = (Address, (String, String));
 
-/// The form.
 #[component]
 pub(crate) fn AssignmentForm() -> Html {
     let store = &use_store(Watch::VIEW);
@@ -47,7 +46,7 @@ pub(crate) fn AssignmentForm() -> Html {
     let rename = store.callback(|store, event: Event| edit(store, |assignment| assignment.title = input_value(&event)));
     let value = (*pasted).clone();
     let handed_out = Address::Assignment(assignment.handed_out());
-    let preview = link(store, "button", &handed_out, store.word("course.assignment.preview").into());
+    let preview = word_link(store, "button", &handed_out, "course.assignment.preview");
     let programs =
         CHALLENGES.iter().map(|challenge| (Address::Program(challenge), (store.word(challenge.title), String::new())));
     html! {
@@ -125,10 +124,7 @@ fn item_of(store: &Store, link: &str) -> Result<Address, SessionError> {
         .ok_or_else(|| SessionError::new(Text::key("course.assignment.no-item")))?;
     let text = if let Address::Document(origin, _) = &item { origin.text(store.language()).transpose()? } else { None };
     let problems = text.and_then(|text| Document::parse(&text).err()).unwrap_or_default();
-    match problems.into_iter().next() {
-        Some(problem) => Err(problem),
-        None => Ok(item),
-    }
+    problems.into_iter().next().map_or(Ok(item), Err)
 }
 
 /// Lists a lesson, its challenges and its exercises.
@@ -161,10 +157,8 @@ fn checkbox(
 
 fn rule_checkbox(store: &Store, assignment: &Assignment, rule: Rule) -> Html {
     let onchange = store.callback(move |store, event: Event| {
-        edit(
-            store,
-            |Assignment { rules, .. }| if is_checked(&event) { rules.insert(rule) } else { rules.remove(&rule) },
-        );
+        let is_on = is_checked(&event);
+        edit(store, |Assignment { rules, .. }| if is_on { rules.insert(rule) } else { rules.remove(&rule) });
     });
     html! {
         <label>

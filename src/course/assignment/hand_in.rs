@@ -3,9 +3,9 @@
 use super::{programs, title};
 use crate::browser::files::download;
 use crate::browser::url::{page_url, param};
-use crate::course::assign::{SAFE_LINK_LENGTH_MAX, copy_field, file_stem};
+use crate::course::assign::{SAFE_LINK_LENGTH_MAX, file_stem};
 use crate::course::layout::{Page, problem_page};
-use crate::course::markup::link;
+use crate::course::markup::{submission_field, word_link};
 use crate::store::Store;
 use crate::ui::elements::button;
 use crate::ui::hooks::{Watch, use_store};
@@ -31,16 +31,14 @@ pub(super) fn section(store: &Store, assignment: &Assignment, results: &Results)
     let is_short_enough = url.len() <= SAFE_LINK_LENGTH_MAX;
     let content = format!("{url}\n");
     let save = Callback::from(move |_| _ = download(&name, content.as_bytes(), "text/plain"));
-    let list_of_missing_programs = programs::missing(store, assignment, results);
-    let no_note = String::new();
     html! {
         <section class="course-hand-in">
             <h2>{ store.word("course.hand-in") }</h2>
             <p>{ store.word(if hand_in.is_empty() { "course.hand-in.empty" } else { "course.hand-in.says" }) }</p>
-            { list_of_missing_programs }
+            { programs::missing(store, assignment, results) }
             if !hand_in.is_empty() {
                 if is_short_enough {
-                    { copy_field("course-submission", ["course.submission", "share.copy-link"], no_note, url) }
+                    { submission_field("course-submission", String::new(), url) }
                 } else {
                     <p class="course-status">{ store.word("course.hand-in.long") }</p>
                 }
@@ -50,7 +48,6 @@ pub(super) fn section(store: &Store, assignment: &Assignment, results: &Results)
     }
 }
 
-/// The properties of [`HandInPage`].
 #[derive(PartialEq, Properties)]
 pub(in crate::course) struct HandInProps {
     /// The hand-in, as its link encodes it.
@@ -70,7 +67,7 @@ pub(in crate::course) fn HandInPage(HandInProps { packed }: &HandInProps) -> Htm
     html! {
         <Page title={store.word("course.hand-in.opened")}>
             <p class="course-lead">{ store.text(&text!("course.hand-in.opened-says", title = plain(name))) }</p>
-            <div class="actions">{ link(store, "button", &Address::Grading, store.word("course.grading").into()) }</div>
+            <div class="actions">{ word_link(store, "button", &Address::Grading, "course.grading") }</div>
         </Page>
     }
 }

@@ -2,26 +2,25 @@
 
 mod form;
 mod hand_in;
-mod items;
-mod preview;
 mod programs;
 mod results;
 mod rules;
 
 pub(crate) use form::AssignmentForm;
 pub(super) use hand_in::HandInPage;
-pub(super) use items::describe;
-pub(super) use preview::withheld;
-pub(super) use rules::{has_rule, is_restricted, lesson_handout};
+pub(super) use rules::{has_rule, is_restricted, lesson_handout, withheld};
 
+use super::challenge::level_key;
 use super::layout::Page;
-use super::markup::{link, out_of};
-use super::{assign, progress, score};
+use super::markup::{link, out_of, word_link};
+use super::{assign, progress, quiz, score};
 use crate::store::Store;
 use crate::ui::elements::button;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_course::scorm::Interaction;
-use consistory_course::{Address, Assignment, AssignmentRecord, Grade, Progress, Quiz, Results, Rule, host_state};
+use consistory_course::{
+    Address, Assignment, AssignmentRecord, Document, Grade, Origin, Progress, Quiz, Results, Rule, host_state,
+};
 use consistory_grading::percent;
 use consistory_programs::Challenge;
 use consistory_scene::{Arg, text};
@@ -63,7 +62,6 @@ impl Membership {
     }
 }
 
-/// The properties of [`AssignmentPage`].
 #[derive(PartialEq, Properties)]
 pub(super) struct AssignmentProps {
     pub(super) assignment: Assignment,
@@ -78,12 +76,9 @@ pub(super) fn AssignmentPage(AssignmentProps { assignment }: &AssignmentProps) -
     let record = progress.assignment(assignment);
     let (results, failure) = use_results(store, assignment, &progress);
     let is_stored = progress.assignments.get(&address.key()).unwrap_or(&AssignmentRecord::default()) == &record;
-    use_effect_with((is_stored, assignment.clone()), {
-        let store = store.clone();
-        move |(is_stored, assignment)| {
-            if !is_stored {
-                update_record(&store, assignment, |_| ());
-            }
+    use_effect_with((store.clone(), is_stored, assignment.clone()), |(store, is_stored, assignment)| {
+        if !is_stored {
+            update_record(store, assignment, |_| ());
         }
     });
     let last_open = use_mut_ref(|| 0);
@@ -182,7 +177,7 @@ fn contents(
     let start = if is_new { "course.quiz.start" } else { "course.assignment.continue" };
     let row = |(index, item): (usize, &Address)| {
         let grade = results.grade(index);
-        let (name, kind) = items::describe(store, item);
+        let (name, kind) = describe(store, item);
         let status = if grade.is_complete { "course.assignment.done" } else { "course.assignment.begun" };
         html! {
             <li>
@@ -194,18 +189,13 @@ fn contents(
             </li>
         }
     };
-    let edit = link(
-        store,
-        "button",
-        &Address::Assigning(assignment.handed_out()),
-        store.word("course.assignment.edit").into(),
-    );
+    let edit = word_link(store, "button", &Address::Assigning(assignment.handed_out()), "course.assignment.edit");
     html! {
         <Page title={title(store, assignment)}>
             { programs::warnings(store, omitted) }
             { rules::explanation(store, assignment) }
             <div class="actions">
-                { unfinished.first().map(|next| link(store, "button button-primary", &assignment.at(Some(*next)), store.word(start).into())) }
+                { unfinished.first().map(|next| word_link(store, "button button-primary", &assignment.at(Some(*next)), start)) }
                 <strong>{ score_text(store, results, failure.as_ref()) }</strong>
                 <span class="note">{ out_of(store, "course.assignment.completed", total - unfinished.len(), total) }</span>
             </div>
@@ -253,5 +243,31 @@ pub(super) fn onward(store: &Store) -> Option<Html> {
     let (index, _) = assignment.open.as_ref()?;
     let next = (index + 1 < assignment.items.len()).then_some(index + 1);
     let title = if next.is_some() { "course.assignment.next" } else { "course.assignment.to-score" };
-    Some(link(store, "button button-primary", &assignment.at(next), store.word(title).into()))
+    Some(word_link(store, "button button-primary", &assignment.at(next), title))
+}
+
+/// Returns an item's title and its kind.
+pub(super) fn describe(store: &Store, item: &Address) -> (String, String) {
+    let document = match item {
+        Address::Quiz(one) => {
+            return (quiz::title(store, one), store.text(&quiz::summary(&one.plan().unwrap_or_default())));
+        }
+        Address::Program(challenge) => return (store.word(challenge.title), store.word("course.program")),
+        // Nothing is fetched from another site until the learner opens the item.
+        Address::Document(Origin::Url(url), _) => {
+            return (format!("{url:.120}"), store.word("course.assignment.remote"));
+        }
+        Address::Document(origin, _) => {
+            origin.text(store.language()).and_then(|text| Document::parse(&text.ok()?).ok())
+        }
+        _ => None,
+    };
+    match document {
+        Some(Document::Lesson(lesson)) => (lesson.title, store.word("course.assignment.lesson")),
+        Some(Document::Challenge(challenge)) => (
+            challenge.title,
+            format!("{} · {}", store.word("course.challenge"), store.word(level_key(challenge.level))),
+        ),
+        None => (store.word("course.not-opened"), String::new()),
+    }
 }

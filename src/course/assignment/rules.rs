@@ -1,10 +1,12 @@
 //! The rules that a teacher can set for an assignment, such as "no hints". This module explains them to the learner,
 //! and tells other pages what to hide.
 
-use crate::course::current_assignment;
+use crate::browser::url::param;
+use crate::course::layout::Page;
+use crate::course::{current_assignment, score};
 use crate::store::Store;
 use consistory_course::handout::{self, Printer};
-use consistory_course::{Assignment, Lesson, Rule};
+use consistory_course::{Address, Assignment, Lesson, Rule};
 use yew::prelude::*;
 
 /// Returns whether the page belongs to an assignment that has this rule.
@@ -15,9 +17,7 @@ pub(in crate::course) fn has_rule(store: &Store, rule: Rule) -> bool {
 /// Returns whether the page shows an assignment's item, and the assignment has at least one rule. The page then offers
 /// no answer key, and no link that opens the item outside the assignment.
 pub(in crate::course) fn is_restricted(store: &Store) -> bool {
-    let Some(assignment) = current_assignment(store) else { return false };
-    let shows_item = assignment.open.is_some();
-    shows_item && !assignment.rules.is_empty()
+    current_assignment(store).is_some_and(|assignment| assignment.open.is_some() && !assignment.rules.is_empty())
 }
 
 /// Returns a lesson's printed handout. In an assignment with rules, it has no answer key.
@@ -52,4 +52,19 @@ pub(super) fn reminder(store: &Store, assignment: &Assignment) -> Html {
             <p class="course-reminder">{ titles.join(" · ") }</p>
         }
     }
+}
+
+/// Returns what to show instead of a page with questions while a learning platform shows the assignment as a preview.
+/// A preview records nothing, so a learner could otherwise try out the questions before giving the graded answers.
+pub(in crate::course) fn withheld(store: &Store, page: &Address, title: &str) -> Option<Html> {
+    let Some(Address::Assignment(assignment)) = score::assigned(store) else { return None };
+    if param("preview").is_none() || !assignment.withholds_in_preview(page) {
+        return None;
+    }
+    Some(html! {
+        <Page title={title.to_owned()}>
+            <p class="course-lead">{ store.word("course.assignment.withheld") }</p>
+            <div class="actions">{ super::onward(store) }</div>
+        </Page>
+    })
 }

@@ -3,12 +3,12 @@
 use super::findings::{credit, diagnosis, finding};
 use super::{Task, goals, submission};
 use crate::course::layout::use_reveal;
-use crate::course::markup::{action_list, dialog_button, feedback, out_of};
+use crate::course::markup::{collapsed, feedback, out_of, text_list};
 use crate::course::player::{Version, version};
 use crate::i18n::count;
 use crate::store::course::Guard;
 use crate::store::{Dialog, NoticeKind, Store, ViewChange};
-use crate::ui::elements::button;
+use crate::ui::elements::{button, dialog_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_course::Assessment;
 use consistory_grading::{Action, Kind};
@@ -82,10 +82,10 @@ pub(super) fn Actions(task: &Task) -> Html {
             { limits(store, task, actions, descriptions, graded.is_some()) }
             <div class="actions">
                 if allows(&[Kind::Network, Kind::Node, Kind::Clock, Kind::FaultInjection]) {
-                    { dialog_button(store, Dialog::Faults) }
+                    { dialog_button(store, "button", "header.faults", Dialog::Faults) }
                 }
                 if allows(&[Kind::Client, Kind::Protocol]) {
-                    { dialog_button(store, Dialog::Request) }
+                    { dialog_button(store, "button", "header.request", Dialog::Request) }
                 }
             </div>
         </>
@@ -128,10 +128,8 @@ fn open(store: &Store, task: &Task, actions: &str, cursor: Option<Moment>) {
         Some(edit) => grader.objection(session.as_run()?, edit),
         None => Some(Text::key("course.no-restart")),
     });
-    store.set_guard(Some((
-        guard,
-        Kind::ALL.iter().copied().filter(|kind| task.challenge.limits.allows(*kind)).collect(),
-    )));
+    let allowed = Kind::ALL.iter().copied().filter(|kind| task.challenge.limits.allows(*kind));
+    store.set_guard(Some((guard, allowed.collect())));
 }
 
 /// Returns actions in the form that opens them again.
@@ -162,7 +160,7 @@ fn verdict(store: &Store, task: &Task, grade: &Result<(String, Assessment), Sess
                 { explanation.as_ref().map(|explanation| diagnosis(store, explanation)) }
                 { comment.as_ref().map(|comment| html! { <p class="course-comment">{ comment }</p> }) }
                 if explanation.is_some() {
-                    <details class="course-details"><summary>{ store.word("course.finding.all") }</summary>{ findings }</details>
+                    { collapsed(store, "course.finding.all", findings) }
                 } else {
                     { findings }
                 }
@@ -181,11 +179,8 @@ fn verdict(store: &Store, task: &Task, grade: &Result<(String, Assessment), Sess
         };
         store.text(&text!(key, count = count(outcome.actions), par = count(par)))
     });
-    feedback(
-        true,
-        store.word("course.solved"),
-        html! { <><p>{ rating }</p>{ submission(store, link, true) }{ task.onward.clone() }</> },
-    )
+    let text = html! { <><p>{ rating }</p>{ submission(store, link, true) }{ task.onward.clone() }</> };
+    feedback(true, store.word("course.solved"), text)
 }
 
 /// Renders what the learner may do, and has done.
@@ -207,12 +202,12 @@ fn limits(store: &Store, task: &Task, actions: &[Action], descriptions: &[Text],
     html! {
         <>
             <h2 class="course-subtitle">{ store.word("course.allowed.title") }</h2>
-            <ul class="course-allowed">{ for allowed.iter().map(|text| html! { <li>{ store.text(text) }</li> }) }</ul>
+            { text_list(store, "course-allowed", &allowed) }
             <h2 class="course-subtitle">{ title }{ par.map(|par| format!(" · {}", store.text(&par))) }</h2>
             if actions.is_empty() {
                 <p class="note">{ store.text(&text!("course.actions.none", time = Arg::Time(task.until()))) }</p>
             } else {
-                { action_list(store, descriptions) }
+                { text_list(store, "course-actions", descriptions) }
                 if !is_graded {
                     <p class="note">{ store.word("course.actions.next") }</p>
                 }

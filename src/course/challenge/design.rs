@@ -7,7 +7,7 @@ use crate::course::markup::{feedback, mark, out_of, prose};
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::{button, text_button};
 use crate::ui::form::{choices, input_value};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, state_setter, state_updater, use_store};
 use consistory_course::{Finding, Score};
 use consistory_grading::Trial;
 use consistory_scene::{Arg, Text, text};
@@ -84,10 +84,7 @@ pub(super) fn Design(task: &Task) -> Html {
     let diagnosis = Option::as_ref(&explanation).zip(failed_seed).map(|(text, seed)| diagnosis(store, seed, text));
     let explained: Explained = use_state_eq(|| None);
     let result = use_reveal(is_done.then_some(()));
-    let check = Callback::from({
-        let trials = trials.setter();
-        move |_| trials.set(Some(Ok(Vec::new())))
-    });
+    let check = state_setter(&trials, |_| Some(Ok(Vec::new())));
     let attempt = html! {
         <>
             { goals(store, &task.challenge, results.as_deref()) }
@@ -126,22 +123,18 @@ fn parameters(store: &Store, task: &Task, choice: &UseStateHandle<Choice>) -> Ht
     let field = |(index, (name, values)): (usize, &(String, Vec<String>))| {
         let chosen = choice.get(index).map_or("", |(_, value)| value);
         let info = known.iter().find(|info| info.name == name);
-        let label = |value: &String| match info.map(|info| &info.kind) {
-            Some(ParameterType::Choice { choices }) => choices
-                .iter()
-                .find(|choice| choice.name == value)
-                .map_or_else(|| value.clone(), |choice| store.word(choice.label)),
-            _ => value.clone(),
+        let named =
+            if let Some(ParameterType::Choice { choices }) = info.map(|info| &info.kind) { *choices } else { &[] };
+        let label = |value: &String| {
+            let choice = named.iter().find(|choice| choice.name == value);
+            choice.map_or_else(|| value.clone(), |choice| store.word(choice.label))
         };
         let id = format!("course-parameter-{index}");
-        let choice = choice.clone();
         let record = task.record.clone();
-        let onchange = Callback::from(move |event: Event| {
-            let mut changed = (*choice).clone();
-            let (_, value) = &mut changed[index];
+        let onchange = state_updater(choice, move |choice, event| {
+            let (_, value) = &mut choice[index];
             *value = input_value(&event);
-            record.update(|record| record.set_attempt(&settings(&changed)));
-            choice.set(changed);
+            record.update(|record| record.set_attempt(&settings(choice)));
         });
         html! {
             <div class="course-field">

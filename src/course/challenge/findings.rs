@@ -52,10 +52,9 @@ pub(super) fn credit(store: &Store, earned: usize, results: &[bool]) -> Html {
     if !results.contains(&true) {
         return Html::default();
     }
-    let text = if earned == 0 {
-        store.word("course.credit.none")
-    } else {
-        out_of(store, "course.credit", earned, results.len())
+    let text = match earned {
+        0 => store.word("course.credit.none"),
+        _ => out_of(store, "course.credit", earned, results.len()),
     };
     html! { <p>{ text }</p> }
 }

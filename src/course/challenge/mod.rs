@@ -5,7 +5,7 @@ mod design;
 mod findings;
 
 use super::layout::use_heading_focus;
-use super::markup::{inline, link, mark, out_of, problem_list, prose};
+use super::markup::{collapsed, inline, mark, out_of, problem_alert, prose, submission_field, word_link};
 use super::print::use_handout;
 use super::progress::{Record, use_record};
 use super::score::use_score_report;
@@ -27,7 +27,6 @@ use yew::prelude::*;
 /// The real time that playing a challenge's run should take at most. The learner needs time to act.
 const RUN_MAX: Time = 60_000 * MS;
 
-/// The properties of [`ChallengeView`].
 #[derive(PartialEq, Properties)]
 pub(super) struct ChallengeProps {
     pub(super) challenge: Rc<Challenge>,
@@ -64,11 +63,10 @@ pub(super) fn level_key(level: Level) -> &'static str {
     }
 }
 
-/// The panel of a challenge.
 #[component]
 pub(super) fn ChallengeView(ChallengeProps { challenge, address }: &ChallengeProps) -> Html {
     let store = &use_store(Watch::topics(Topics::PARAMETERS));
-    let record = use_record(store, address.clone(), |progress| &mut progress.challenges);
+    let record = use_record(store, address.as_ref().map(Address::key), |progress| &mut progress.challenges);
     let grader = use_memo(challenge.clone(), |challenge| challenge.grader().map(Rc::new));
     let heading = use_heading_focus(store, ());
     use_score_report(store, address.clone(), record.get(), record.get().score());
@@ -91,21 +89,15 @@ pub(super) fn ChallengeView(ChallengeProps { challenge, address }: &ChallengePro
     let grader = match Result::clone(&grader) {
         Ok(grader) => grader,
         Err(problem) => {
-            let problems = problem_list(store, &[problem], None);
-            return html! { <article class="course-article">{ introduction }<div role="alert">{ problems }</div></article> };
+            let alert = problem_alert(store, &problem);
+            return html! { <article class="course-article">{ introduction }{ alert }</article> };
         }
     };
     let sharing =
         address.as_ref().map(|address| assign::details(store, &challenge.title, address, assign::print_button(store)));
     let help = html! { <>{ hints(store, challenge, &record) }{ sharing }</> };
-    let task = Task {
-        challenge: challenge.clone(),
-        grader,
-        record,
-        introduction,
-        help,
-        onward: assignment::onward(store).unwrap_or_else(|| onward(store, address.as_ref())),
-    };
+    let onward = assignment::onward(store).or_else(|| onward(store, address.as_ref())).unwrap_or_default();
+    let task = Task { challenge: challenge.clone(), grader, record, introduction, help, onward };
     if challenge.design.is_some() {
         html! { <Design ..task /> }
     } else {
@@ -159,27 +151,16 @@ fn submission(store: &Store, fragment: &str, is_solved: bool) -> Html {
         return Html::default();
     }
     let value = format!("{}{fragment}", page_url());
-    let advice = store.word("course.submission-note");
-    let field = assign::copy_field("course-submission", ["course.submission", "share.copy-link"], advice, value);
-    if is_solved {
-        return field;
-    }
-    html! {
-        <details class="course-details">
-            <summary>{ store.word("course.unsolved.hand-in") }</summary>
-            { field }
-        </details>
-    }
+    let field = submission_field("course-submission", store.word("course.submission-note"), value);
+    if is_solved { field } else { collapsed(store, "course.unsolved.hand-in", field) }
 }
 
 /// Renders the link to the next challenge of the course.
-fn onward(store: &Store, address: Option<&Address>) -> Html {
-    let Some(Address::Document(Origin::Challenge(entry), _)) = address else { return Html::default() };
-    let following = CHALLENGES.iter().skip_while(|other| other.id != entry.id).nth(1);
-    let next = if store.settings().embedded { None } else { following };
-    let next = next.map(|next| Address::Document(Origin::Challenge(next), None));
-    next.map(|next| link(store, "button button-primary", &next, store.word("course.next-challenge").into()))
-        .unwrap_or_default()
+fn onward(store: &Store, address: Option<&Address>) -> Option<Html> {
+    let Address::Document(Origin::Challenge(entry), _) = address? else { return None };
+    let next = CHALLENGES.iter().skip_while(|other| other.id != entry.id).nth(1)?;
+    let next = Address::Document(Origin::Challenge(next), None);
+    (!store.settings().embedded).then(|| word_link(store, "button button-primary", &next, "course.next-challenge"))
 }
 
 impl Task {

@@ -14,8 +14,8 @@ use crate::browser::url::EDITOR_FROM_RUN;
 use crate::drafts::LESSON;
 use crate::store::Store;
 use crate::ui::draft::{DraftHandle, open_draft, use_opened_draft};
-use crate::ui::elements::{aria_bool, empty};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::elements::{empty, toggle_button};
+use crate::ui::hooks::{Watch, state_setter, use_store};
 use consistory_course::{Address, Challenge, Document, EXAMPLES};
 use consistory_session::SessionError;
 use gloo_timers::future::TimeoutFuture;
@@ -30,7 +30,6 @@ const PAUSE_MS: u32 = 400;
 /// The number of lines that get a number, which is more than a document may have.
 const NUMBERED_MAX: usize = 6_000;
 
-/// The result of checking a text.
 #[derive(Clone, Default, PartialEq)]
 struct Checked {
     text: Rc<str>,
@@ -41,7 +40,6 @@ struct Checked {
     revision: u32,
 }
 
-/// The editor.
 #[component]
 pub(crate) fn Editor() -> Html {
     let store = &use_store(Watch::VIEW);
@@ -70,9 +68,8 @@ pub(crate) fn Editor() -> Html {
         None => empty(store, "course.editor.no-preview"),
     };
     let tab = |title: &'static str, is_preview: bool| {
-        let (pressed, shows_preview) = (aria_bool(*shows_preview == is_preview), shows_preview.setter());
-        let onclick = move |_| shows_preview.set(is_preview);
-        html! { <button type="button" class="button button-small" aria-pressed={pressed} {onclick}>{ store.word(title) }</button> }
+        let onclick = state_setter(&shows_preview, move |_| is_preview);
+        toggle_button("button button-small", store.word(title), *shows_preview == is_preview, onclick)
     };
     let source = html! {
         <section class="course-source" aria-label={store.word("course.editor")}>

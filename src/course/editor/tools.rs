@@ -4,7 +4,7 @@ use crate::browser::files::download;
 use crate::course::assign;
 use crate::course::document::Parsed;
 use crate::course::files::Picker;
-use crate::course::markup::link;
+use crate::course::markup::{collapsed, word_link};
 use crate::drafts::Draft;
 use crate::store::Store;
 use crate::ui::draft::DraftHandle;
@@ -58,10 +58,11 @@ fn Samples(SamplesProps { on_text }: &SamplesProps) -> Html {
 pub(super) fn details(store: &Store, text: &str, valid: Option<&Parsed>) -> Html {
     let handout = valid.map(|parsed| {
         let address = Address::Document(Origin::pack(text), None);
-        let open = link(store, "button", &address, store.word("course.editor.as-student").into());
+        let open = word_link(store, "button", &address, "course.editor.as-student");
         assign::fields(store, &parsed.title, &address, html! { <>{ assign::print_button(store) }{ open }</> })
     });
     let field = NodeRef::default();
+    let handout = handout.unwrap_or_else(|| html! { <p class="note">{ store.word("course.editor.fix-first") }</p> });
     let load = store.callback({
         let field = field.clone();
         move |store, _| {
@@ -73,10 +74,7 @@ pub(super) fn details(store: &Store, text: &str, valid: Option<&Parsed>) -> Html
     });
     html! {
         <div class="course-source-more">
-            <details class="course-details">
-                <summary>{ store.word("course.assign") }</summary>
-                { handout.unwrap_or_else(|| html! { <p class="note">{ store.word("course.editor.fix-first") }</p> }) }
-            </details>
+            { collapsed(store, "course.assign", handout) }
             <details class="course-details">
                 <summary>{ store.word("course.editor.from-url") }</summary>
                 { label(store, "copy-label", "course-url", "course.editor.url") }

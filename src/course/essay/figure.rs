@@ -11,12 +11,12 @@ use crate::app::full_page_link::full_page_link;
 use crate::app::notices::Notices;
 use crate::cluster::{framed_cluster_view, item};
 use crate::course::controls::{self, use_task_checks};
-use crate::course::markup::{dialog_button, problem_list, second_view};
+use crate::course::markup::{problem_alert, second_view};
 use crate::course::player::{Phase, use_player};
 use crate::store::view::SPEED_FOR_LONG_RUNS;
 use crate::store::{Dialog, Store, ViewChange};
 use crate::timeline::speed_selector;
-use crate::ui::elements::{aria_bool, button, empty};
+use crate::ui::elements::{aria_bool, button, dialog_button, empty};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::lazy::{LazyId, chosen_settings, lazy};
 use consistory_course::essay::{Column, Part};
@@ -24,12 +24,11 @@ use consistory_course::{Illustration, Panel, Step};
 use consistory_kernel::Edit;
 use consistory_scene::figure::Viewport;
 use consistory_scene::figure::schematic::Schematic;
-use consistory_session::{Command, SessionError, Topics};
+use consistory_session::{Command, Topics};
 use std::cell::Cell;
 use web_sys::{Element, ScrollBehavior};
 use yew::prelude::*;
 
-/// The properties of [`LiveFigure`].
 #[derive(PartialEq, Properties)]
 pub(super) struct FigureProps {
     pub(super) section: SectionProps,
@@ -57,11 +56,8 @@ impl Rows {
         // The class `app-phone` selects the narrow styles. A static essay has no ancestor with that class, so the
         // figure sets the class itself.
         let is_narrow = frame.width <= Column::Narrow.viewport().width;
-        let class = classes!(
-            "essay-figure",
-            is_narrow.then_some("app-phone"),
-            (part == Part::Outcome).then_some("essay-outcome")
-        );
+        let outcome = (part == Part::Outcome).then_some("essay-outcome");
+        let class = classes!("essay-figure", is_narrow.then_some("app-phone"), outcome);
         let style = format!("aspect-ratio:{}/{}", frame.width, frame.height);
         html! {
             <figure {class} aria-label={store.text(&part.title(step))}>
@@ -94,18 +90,12 @@ pub(super) fn placeholder(store: &Store, step: &Step, part: Part, frame: Viewpor
     rows.render(store, step, part, frame, &NodeRef::default())
 }
 
-/// Renders why a run does not open.
-pub(super) fn failed(store: &Store, problem: &SessionError) -> Html {
-    html! { <div role="alert">{ problem_list(store, std::slice::from_ref(problem), None) }</div> }
-}
-
 /// Renders a built-in figure.
 pub(super) fn illustration(store: &Store, illustration: Illustration, column: Column) -> Html {
     let schematic = illustration.draw(column.viewport().width, &|text| store.text(text));
     html! { <figure class="essay-figure" aria-label={store.text(&illustration.title())}>{ picture(&schematic) }</figure> }
 }
 
-/// Renders a step's sequence diagram.
 pub(super) fn sequence(store: &Store, schematic: &Schematic, is_blurred: bool) -> Html {
     html! {
         <figure class={classes!("essay-figure", "essay-sequence", is_blurred.then_some("essay-blurred"))}>
@@ -186,7 +176,7 @@ pub(super) fn LiveFigure(props: &FigureProps) -> Html {
     });
     let rows = Rows {
         stage: match &player.phase {
-            Phase::Failed(problem) => failed(store, problem),
+            Phase::Failed(problem) => problem_alert(store, problem),
             _ => framed_cluster_view(store, Some(frame)),
         },
         second_view: second_view(&step.staging),
@@ -268,8 +258,8 @@ fn actions(
                     { button(store, "button", "course.essay.skip", on_skip) }
                 }
             } else {
-                { dialog_button(store, Dialog::Faults) }
-                { dialog_button(store, Dialog::Request) }
+                { dialog_button(store, "button", "header.faults", Dialog::Faults) }
+                { dialog_button(store, "button", "header.request", Dialog::Request) }
                 <button key="reset" type="button" class="button" aria-disabled={aria_bool(is_unchanged)} onclick={on_reset}>
                     { store.word("course.essay.reset") }
                 </button>

@@ -3,7 +3,7 @@
 use crate::browser::focus;
 use crate::course::layout::{Page, reveal};
 use crate::course::lesson::{LessonProps, ending};
-use crate::course::markup::link;
+use crate::course::markup::word_link;
 use crate::course::print::use_handout;
 use crate::course::progress::use_record;
 use crate::course::score::use_lesson_report;
@@ -18,7 +18,6 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The properties of [`EssayPage`].
 #[derive(PartialEq, Properties)]
 pub(in crate::course) struct EssayProps {
     pub(in crate::course) lesson: Rc<Lesson>,
@@ -34,7 +33,7 @@ pub(in crate::course) struct EssayProps {
 pub(in crate::course) fn EssayPage(EssayProps { lesson, origin, step, note }: &EssayProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
     let address = Address::Essay(origin.clone(), None);
-    let record = use_record(store, Some(address.clone()), |progress| &mut progress.lessons);
+    let record = use_record(store, Some(address.key()), |progress| &mut progress.lessons);
     use_lesson_report(store, Some(address.clone()), lesson.clone(), record.get());
     use_handout(store, {
         let lesson = lesson.clone();
@@ -47,12 +46,8 @@ pub(in crate::course) fn EssayPage(EssayProps { lesson, origin, step, note }: &E
             scroll_to(article, *step);
         }
     });
-    let on_step = Callback::from({
-        let article = article.clone();
-        move |(step, _is_asked_by_reader)| {
-            scroll_to(&article, step);
-        }
-    });
+    let scrolled = article.clone();
+    let on_step = Callback::from(move |(step, _is_asked_by_reader)| _ = scroll_to(&scrolled, step));
     // By default, the step-by-step version of the lesson skips the steps that the reader has seen. Scrolling through
     // the essay marks its steps as seen. So the link asks explicitly for the first step.
     let step_by_step = Address::Document(origin.clone(), Some(lesson.steps[0].id.clone()));
@@ -61,7 +56,7 @@ pub(in crate::course) fn EssayPage(EssayProps { lesson, origin, step, note }: &E
         <Page title={lesson.title.clone()} class="essay">
             <p class="essay-byline">
                 { store.text(&reading_time(lesson)) }{ " · " }
-                { link(store, "", &step_by_step, store.word("course.essay.as-steps").into()) }
+                { word_link(store, "", &step_by_step, "course.essay.as-steps") }
             </p>
             { note.clone() }
             <article ref={article}>{ super::body(lesson, &record, step.unwrap_or(0)) }</article>

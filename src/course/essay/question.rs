@@ -4,14 +4,13 @@ use super::page::use_first_run;
 use crate::browser::url;
 use crate::course::document::use_protocols;
 use crate::course::layout::{Page, problem_page};
-use crate::course::progress::use_keyed_record;
+use crate::course::progress::use_record;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_catalog::QuestionPage;
 use consistory_course::{Address, Document, Lesson};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The properties of [`QuestionView`].
 #[derive(PartialEq, Properties)]
 pub(in crate::course) struct QuestionProps {
     pub(in crate::course) id: String,
@@ -46,7 +45,7 @@ struct AnswerProps {
 fn Answer(AnswerProps { page, lesson }: &AnswerProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
     // A question is no part of the course, so what the reader has tried is not stored.
-    let record = use_keyed_record(store, None, |progress| &mut progress.lessons);
+    let record = use_record(store, None, |progress| &mut progress.lessons);
     use_first_run(store, lesson);
     let language = store.language();
     html! {

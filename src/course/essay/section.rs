@@ -7,7 +7,7 @@ use super::figure::{self, LiveFigure};
 use super::state::{QuestionPosition, QuestionState, Skipped};
 use super::zone::{Zone, use_zone};
 use crate::course::controls;
-use crate::course::markup::{inline, prose};
+use crate::course::markup::{inline, problem_alert, prose};
 use crate::course::progress::Record;
 use crate::course::question::{explanation, options};
 use crate::store::{Layout, Store, ViewChange};
@@ -92,7 +92,7 @@ pub(super) fn Section(props: &SectionProps) -> Html {
         Some(Ok(_)) => {
             html! { <LiveFigure section={props.clone()} frame={viewport} {part} {question} on_skip={on_skip.clone()} /> }
         }
-        Some(Err(problem)) => figure::failed(page_store, problem),
+        Some(Err(problem)) => problem_alert(page_store, problem),
         None => figure::placeholder(page_store, step, part, viewport),
     };
     let first_context = store_or(&first_store, page_store);

@@ -37,7 +37,6 @@ impl Skipped {
     }
 }
 
-/// The state of a step's question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum QuestionState {
     /// The reader has neither answered nor skipped the question, so its answer is hidden.
@@ -58,7 +57,6 @@ pub(super) enum ClipChoice {
     WithSlider(usize),
 }
 
-/// What a figure's Reset button does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Reset {
     /// It moves the slider back to this position.

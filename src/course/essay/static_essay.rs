@@ -7,7 +7,7 @@ use super::section::KnownSizes;
 use crate::app::{current_layout, listen_to_size, printing};
 use crate::course::document::missing;
 use crate::course::print::use_handout;
-use crate::course::progress::use_keyed_record;
+use crate::course::progress::use_record;
 use crate::course::{install_shared, math};
 use crate::store::Store;
 use crate::store::loader::{Library, Loader};
@@ -72,19 +72,16 @@ struct StaticEssayProps {
 
 #[component]
 fn StaticEssay(StaticEssayProps { store, components, lesson, still, live }: &StaticEssayProps) -> Html {
-    let record = use_keyed_record(store, live.get_attribute("data-lesson"), |progress| &mut progress.lessons);
+    let record = use_record(store, live.get_attribute("data-lesson"), |progress| &mut progress.lessons);
     let sizes = use_memo((), |()| read_sizes(still));
     let first_visible_section = use_memo((), |()| first_visible(&sections(still)).unwrap_or(0));
     use_handout(store, {
         let lesson = lesson.clone();
         move |_, printer| handout::lesson(&lesson, printer)
     });
-    use_effect_with((), {
-        let still = still.clone();
-        let live = live.clone();
-        move |()| {
-            Timeout::new(HIDDEN_MS, move || replace(&still, &live)).forget();
-        }
+    use_effect_with((still.clone(), live.clone()), |(still, live)| {
+        let (still, live) = (still.clone(), live.clone());
+        Timeout::new(HIDDEN_MS, move || replace(&still, &live)).forget();
     });
     html! {
         <ContextProvider<Store> context={store.clone()}>
@@ -107,7 +104,6 @@ fn first_visible(sections: &[Element]) -> Option<usize> {
     sections.iter().position(|section| section.get_bounding_client_rect().bottom() > 0.0)
 }
 
-/// Reads the sizes of the still figures.
 fn read_sizes(still: &Element) -> KnownSizes {
     let sections = sections(still);
     let mut figures = Vec::new();

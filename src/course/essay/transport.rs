@@ -14,7 +14,6 @@ use yew::prelude::*;
 /// The scrubber's last position. 100 is the default `max` of a range input.
 const LAST_POSITION: u64 = 100;
 
-/// The properties of [`Transport`].
 #[derive(PartialEq, Properties)]
 pub(super) struct TransportProps {
     /// The period of the run that the scrubber covers. It is extended if the reader plays beyond its end.

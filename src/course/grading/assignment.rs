@@ -93,9 +93,8 @@ impl Assignment {
                 Some(Address::Document(origin, _)) => origin.text(store.language()).transpose()?.unwrap_or_default(),
                 Some(_) => return Err(problem("course.grading.bad-assignment")),
                 None if self.source.contains("#/course") && !self.source.trim().contains('\n') => {
-                    return Err(Address::read(&unwrapped(self.source.trim()))
-                        .err()
-                        .unwrap_or_else(|| problem("course.grading.bad-assignment")));
+                    let error = Address::read(&unwrapped(self.source.trim())).err();
+                    return Err(error.unwrap_or_else(|| problem("course.grading.bad-assignment")));
                 }
                 None => self.source.clone(),
             },
@@ -127,7 +126,6 @@ impl Assignment {
     }
 }
 
-/// Renders the form.
 pub(super) fn assignment_form(store: &Store, draft: &DraftHandle) -> Html {
     let assignment = &Assignment::of(&draft.text());
     let change = |apply: fn(&mut Assignment, String)| {
@@ -224,11 +222,6 @@ fn ChallengeList(ListProps { chosen, on_choice }: &ListProps) -> Html {
         (challenge.address(), store.text(&text!("course.grading.program", title = Arg::Word(challenge.title))))
     });
     let list = first.into_iter().chain(titles).chain(programs).collect();
-    choices(
-        None,
-        Some(store.word("course.grading.assignment")),
-        list,
-        chosen,
-        on_choice.reform(|event| input_value(&event)),
-    )
+    let onchange = on_choice.reform(|event| input_value(&event));
+    choices(None, Some(store.word("course.grading.assignment")), list, chosen, onchange)
 }

@@ -4,14 +4,13 @@ use super::job::Graded;
 use crate::browser::files::download;
 use crate::course::assign::file_stem;
 use crate::ui::elements::button;
-use crate::ui::form::{input_value, is_checked};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::form::{input_value, switch};
+use crate::ui::hooks::{Watch, state_setter, use_store};
 use consistory_grading::gradebook::{Export, POINTS_DEFAULT, Platform, TITLE_DEFAULT, is_worksheet, worksheet_maximum};
 use consistory_scene::Text;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The properties of [`Gradebook`].
 #[derive(PartialEq, Properties)]
 pub(super) struct GradebookProps {
     pub(super) graded: Rc<Graded>,
@@ -30,13 +29,8 @@ pub(super) fn Gradebook(GradebookProps { graded, has_credit }: &GradebookProps) 
     let default_points = worksheet_maximum(&graded.rows).unwrap_or(POINTS_DEFAULT.into()).to_string();
     let field = |label: &'static str, inputmode: &'static str, placeholder: String, state: &UseStateHandle<String>| {
         let value = (**state).clone();
-        let state = state.setter();
-        let oninput = move |event: InputEvent| state.set(input_value(&event));
+        let oninput = state_setter(state, |event: InputEvent| input_value(&event));
         html! { <label class="course-field">{ store.word(label) }<input class="input" {inputmode} {placeholder} {value} {oninput} /></label> }
-    };
-    let on_replace = {
-        let state = replaces_comments.setter();
-        move |event: Event| state.set(is_checked(&event))
     };
     let save_button = |label, platform, suffix: &'static str| {
         let mut settings = Export::new(platform);
@@ -69,10 +63,7 @@ pub(super) fn Gradebook(GradebookProps { graded, has_credit }: &GradebookProps) 
             { field("course.grading.title", "text", String::new(), &title) }
             { field("course.grading.points", "numeric", default_points, &points) }
             if is_worksheet(&graded.rows) {
-                <label class="switch">
-                    <input type="checkbox" role="switch" checked={*replaces_comments} onchange={on_replace} />
-                    <span>{ store.word("course.grading.replace-comments") }</span>
-                </label>
+                { switch(store, "course.grading.replace-comments", &replaces_comments) }
             }
             <div class="actions">
                 { save_button("course.grading.moodle", Platform::Moodle, "moodle") }

@@ -47,7 +47,6 @@ pub(super) enum Content {
     Folder(Vec<File>),
 }
 
-/// A graded file.
 pub(super) struct Graded {
     pub(super) name: String,
     /// The file's lists and notes. Its submissions are in `rows`.
@@ -64,7 +63,6 @@ impl PartialEq for Graded {
     }
 }
 
-/// The state of grading.
 #[derive(Clone, PartialEq)]
 pub(super) enum Status {
     /// There is no file.
@@ -108,12 +106,9 @@ pub(super) fn use_job(store: &Store, assignment: &Assignment, input: Option<&Inp
                     };
                     report(Status::Running { done: 0, total: 0 });
                     spawn_local(async move {
-                        let final_status = match grade(&store, &assignment, input, &report).await {
-                            Ok(Some(graded)) => Status::Done(Rc::new(graded)),
-                            Ok(None) => return,
-                            Err(problem) => Status::Failed(problem),
-                        };
-                        report(final_status);
+                        if let Some(graded) = grade(&store, &assignment, input, &report).await.transpose() {
+                            report(graded.map_or_else(Status::Failed, |graded| Status::Done(Rc::new(graded))));
+                        }
                     });
                 }
             }

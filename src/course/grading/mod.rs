@@ -1,7 +1,6 @@
 //! Grades a spreadsheet of submitted links in the page, with the command line's grader.
 
 mod assignment;
-mod folder;
 mod gradebook;
 mod hand_ins;
 mod job;
@@ -10,18 +9,24 @@ mod results;
 
 use super::files::{Picked, Picker};
 use super::layout::Page;
-use super::markup::{out_of, problem_list};
+use super::markup::{banner, out_of, problem_alert};
+use crate::browser::files::{read, size_of};
+use crate::store::Store;
 use crate::ui::draft::use_steady_draft;
 use crate::ui::elements::button;
+use crate::ui::form::take_files;
 use crate::ui::hooks::{Watch, use_store};
 use assignment::{Assignment, assignment_form};
 use consistory_course::Address;
 use consistory_grading::spreadsheet::SheetError;
+use consistory_grading::upload;
 use consistory_grading::upload::BYTES_MAX;
 use consistory_session::SessionError;
 use job::{Choices, Content, Input, Status, use_job};
 use results::{Results, Watching};
 use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::File;
 use yew::prelude::*;
 
 /// Follows the page's address, before the index of the row that is watched.
@@ -51,14 +56,11 @@ pub(crate) fn Grading() -> Html {
     let on_chosen = store.callback({
         let input = input.setter();
         let refusal = refusal.setter();
-        move |store, picked: folder::Chosen| {
+        move |store, picked: Chosen| {
             store.open_course(&Address::Grading.to_string(), false);
             refusal.set(picked.as_ref().err().cloned());
-            input.set(picked.ok().map(|(name, content)| Input {
-                name,
-                content: Rc::new(content),
-                choices: Choices::default(),
-            }));
+            let opened = |(name, content)| Input { name, content: Rc::new(content), choices: Choices::default() };
+            input.set(picked.ok().map(opened));
         }
     });
     let on_file = on_chosen.reform(|picked: Picked| picked.map(|(name, bytes)| (name, Content::File(bytes))));
@@ -66,12 +68,7 @@ pub(crate) fn Grading() -> Html {
         Picker { bytes_max: BYTES_MAX, too_large: || SessionError::new(SheetError::ArchiveTooLarge.text()), on_file };
     let outcome = match (&*refusal, &status) {
         (Some(problem), _) | (_, Status::Failed(problem)) => {
-            html! {
-                <>
-                    <div role="alert">{ problem_list(store, std::slice::from_ref(problem), None) }</div>
-                    { reading::after_error(store, &input) }
-                </>
-            }
+            html! { <>{ problem_alert(store, problem) }{ reading::after_error(store, &input) }</> }
         }
         (_, Status::Idle) => Html::default(),
         (_, &Status::Running { done, total }) => html! {
@@ -81,21 +78,18 @@ pub(crate) fn Grading() -> Html {
                 { button(store, "button button-small", "course.cancel", toggle) }
             </div>
         },
-        (_, Status::Cancelled) => html! {
-            <div class="course-banner" role="status">
-                <span>{ store.word("course.grading.cancelled") }</span>
-                { button(store, "button button-small", "notice.retry", toggle) }
-            </div>
+        (_, Status::Cancelled) => banner(
+            Some("status"),
+            store.word("course.grading.cancelled"),
+            button(store, "button button-small", "notice.retry", toggle),
+        ),
+        (_, Status::Done(graded)) => html! {
+            <>
+                { reading::report(store, &graded.upload, &input) }
+                { reading::claims(store, &graded.rows, &input) }
+                <Results graded={graded.clone()} {on_watch} />
+            </>
         },
-        (_, Status::Done(graded)) => {
-            html! {
-                <>
-                    { reading::report(store, &graded.upload, &input) }
-                    { reading::claims(store, &graded.rows, &input) }
-                    <Results graded={graded.clone()} {on_watch} />
-                </>
-            }
-        }
     };
     let content = html! {
         <>
@@ -105,11 +99,40 @@ pub(crate) fn Grading() -> Html {
             <h2>{ store.word("course.grading.submissions") }</h2>
             <div class="course-drop">
                 <p>{ store.word(if has_programs { "course.grading.drop-programs" } else { "course.grading.drop" }) }</p>
-                <div class="actions">{ picker.button(store, "course.grading.choose") }{ folder::button(store, on_chosen) }</div>
+                <div class="actions">{ picker.button(store, "course.grading.choose") }{ folder_button(store, on_chosen) }</div>
                 { input.as_ref().map(|input| html! { <p class="note">{ &input.name }</p> }) }
             </div>
             { outcome }
         </>
     };
     html! { <Page title={store.word("course.grading")}>{ picker.drop_zone("course-grading", content) }</Page> }
+}
+
+/// A name and what it names, or the reason why that was not read.
+type Chosen = Result<(String, Content), SessionError>;
+
+/// Renders a button that opens the browser's folder dialog.
+fn folder_button(store: &Store, on_chosen: Callback<Chosen>) -> Html {
+    let onchange = move |event: Event| {
+        let files = take_files(&event);
+        let on_chosen = on_chosen.clone();
+        spawn_local(async move { on_chosen.emit(read_all(&files).await) });
+    };
+    html! {
+        <label class="button course-file">{ store.word("course.grading.folder") }<input type="file" webkitdirectory=true {onchange} /></label>
+    }
+}
+
+async fn read_all(files: &[File]) -> Chosen {
+    let path = |file: &File| {
+        js_sys::Reflect::get(file, &"webkitRelativePath".into()).ok()?.as_string().filter(|path| !path.is_empty())
+    };
+    let listed: Vec<_> = files.iter().map(|file| (path(file).unwrap_or_else(|| file.name()), size_of(file))).collect();
+    let selected = upload::select(&listed).map_err(|error| SessionError::new(error.text()))?;
+    let name = listed.first().and_then(|(path, _)| path.split('/').next()).unwrap_or_default().to_owned();
+    let mut contents = Vec::new();
+    for ((file, (path, _)), is_read) in files.iter().zip(listed).zip(selected) {
+        contents.push((path, if is_read { read(file).await } else { None }));
+    }
+    Ok((name, Content::Folder(contents)))
 }

@@ -2,9 +2,11 @@
 //! which column has the links, what identifies a student, and whether the first row is a header.
 
 use super::job::{Choices, Input};
+use crate::course::markup::choice_field;
 use crate::store::Store;
 use crate::ui::elements::button;
-use crate::ui::form::{choices, input_value, is_checked, label};
+use crate::ui::form::{input_value, is_checked, switch_with};
+use crate::ui::hooks::state_updater;
 use consistory_grading::report::Row;
 use consistory_grading::spreadsheet::Sheet;
 use consistory_grading::upload::Upload;
@@ -42,10 +44,7 @@ pub(super) fn report(store: &Store, upload: &Upload, input: &InputHandle) -> Htm
                 { student_pattern(store, input) }
             }
             if chosen.has_no_header || has_doubtful_header {
-                <label class="switch">
-                    <input type="checkbox" role="switch" checked={chosen.has_no_header} onchange={on_header_toggle} />
-                    <span>{ store.word("course.grading.no-header") }</span>
-                </label>
+                { switch_with(store, None, "course.grading.no-header", chosen.has_no_header, on_header_toggle) }
             }
         </>
     }
@@ -67,10 +66,7 @@ pub(super) fn claims(store: &Store, rows: &[Row], input: &InputHandle) -> Html {
             if let Err(open) = check_decided(rows) {
                 <p class="course-banner" role="alert">{ store.text(&open.text) }</p>
             }
-            <div class="course-field">
-                { label(store, "", "course-claims", "course.grading.claims") }
-                { choices(Some("course-claims".to_owned()), None, options, value, onchange) }
-            </div>
+            { choice_field(store, ["course-claims", "course.grading.claims"], options, value, onchange) }
         </>
     }
 }
@@ -103,12 +99,7 @@ fn link_column(store: &Store, sheet: &Sheet, input: &InputHandle) -> Html {
     // A column's "selector" is the value of its option: the column's title, or its number if the title is not unique.
     let value = if is_detected { String::new() } else { sheet.selector(sheet.column()) };
     let onchange = choice_handler(input, |chosen, event| chosen.column = entered(event));
-    html! {
-        <div class="course-field">
-            { label(store, "", "course-column", "course.grading.column") }
-            { choices(Some("course-column".to_owned()), None, columns, &value, onchange) }
-        </div>
-    }
+    choice_field(store, ["course-column", "course.grading.column"], columns, &value, onchange)
 }
 
 fn student_column(store: &Store, sheet: &Sheet, input: &InputHandle) -> Html {
@@ -121,12 +112,7 @@ fn student_column(store: &Store, sheet: &Sheet, input: &InputHandle) -> Html {
     let columns = [detected].into_iter().chain(column_options(store, sheet, &candidates)).collect();
     let value = current_choices(input).student_column.unwrap_or_default();
     let onchange = choice_handler(input, |chosen, event| chosen.student_column = entered(event));
-    html! {
-        <div class="course-field">
-            { label(store, "", "course-student-column", "course.grading.student-column") }
-            { choices(Some("course-student-column".to_owned()), None, columns, &value, onchange) }
-        </div>
-    }
+    choice_field(store, ["course-student-column", "course.grading.student-column"], columns, &value, onchange)
 }
 
 fn student_pattern(store: &Store, input: &InputHandle) -> Html {
@@ -160,12 +146,9 @@ fn entered(event: &Event) -> Option<String> {
 
 /// Returns an event handler that changes the teacher's choices with `apply`. After a change, the file is graded again.
 fn choice_handler<E: 'static>(input: &InputHandle, apply: fn(&mut Choices, &E)) -> Callback<E> {
-    let input = input.clone();
-    Callback::from(move |event| {
-        let mut changed = (*input).clone();
-        if let Some(input) = &mut changed {
+    state_updater(input, move |input, event| {
+        if let Some(input) = input {
             apply(&mut input.choices, &event);
         }
-        input.set(changed);
     })
 }

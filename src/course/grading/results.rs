@@ -7,11 +7,11 @@ use crate::browser::files::download;
 use crate::browser::focus;
 use crate::browser::url::full_page;
 use crate::course::layout::{Study, use_heading_focus};
-use crate::course::markup::{action_list, feedback, mark, out_of};
+use crate::course::markup::{feedback, mark, out_of, text_list};
 use crate::course::player::{self, CLIP_MAX};
 use crate::store::{Store, ViewChange};
-use crate::ui::elements::{button, text_button};
-use crate::ui::form::is_checked;
+use crate::ui::elements::{button, table_head, text_button};
+use crate::ui::form::switch;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_grading::report::{self, Row};
 use consistory_grading::{Action, Note, Roster};
@@ -30,7 +30,6 @@ thread_local! {
     static LAST_WATCHED: Cell<Option<usize>> = const { Cell::new(None) };
 }
 
-/// The properties of [`Results`].
 #[derive(PartialEq, Properties)]
 pub(super) struct ResultsProps {
     pub(super) graded: Rc<Graded>,
@@ -65,12 +64,7 @@ pub(super) fn Results(ResultsProps { graded, on_watch }: &ResultsProps) -> Html 
         graded.rows.iter().enumerate().filter(|(_, row)| !*is_filtered || needs_attention(row)).collect();
     let passed = graded.rows.iter().filter(|row| row.is_met()).count();
     let undecided = graded.rows.iter().filter(|row| row.is_undecided).count();
-    let switch = |title, state: &UseStateHandle<bool>| {
-        let checked = **state;
-        let state = state.setter();
-        let onchange = move |event: Event| state.set(is_checked(&event));
-        html! { <label class="switch"><input type="checkbox" role="switch" {checked} {onchange} /><span>{ store.word(title) }</span></label> }
-    };
+    let headings = ["course.grading.result", "course.grading.student", "course.grading.why"].map(|key| store.word(key));
     let roster = Roster::new(&graded.rows);
     html! {
         <>
@@ -89,9 +83,9 @@ pub(super) fn Results(ResultsProps { graded, on_watch }: &ResultsProps) -> Html 
                 </strong>
                 { button(store, "button button-primary", "course.grading.download", save) }
                 if !is_whole_assignment {
-                    { switch("course.grading.partial", &has_credit) }
+                    { switch(store, "course.grading.partial", &has_credit) }
                 }
-                { switch("course.grading.filter", &is_filtered) }
+                { switch(store, "course.grading.filter", &is_filtered) }
             </div>
             <Gradebook graded={graded.clone()} has_credit={*has_credit} />
             { note_list(store, "course.grading.ambiguous", &roster.ambiguities().collect::<Vec<_>>(), true) }
@@ -101,13 +95,7 @@ pub(super) fn Results(ResultsProps { graded, on_watch }: &ResultsProps) -> Html 
                 <p class="note">{ store.word("course.grading.reported") }</p>
             }
             <table class="course-grades">
-                <thead>
-                    <tr>
-                        for title in ["course.grading.result", "course.grading.student", "course.grading.why"] {
-                            <th scope="col">{ store.word(title) }</th>
-                        }
-                    </tr>
-                </thead>
+                { table_head(headings.into()) }
                 <tbody>{ for listed.iter().take(ROWS_MAX).map(|(index, row)| table_row(store, *index, row, on_watch)) }</tbody>
             </table>
             if listed.len() > ROWS_MAX {
@@ -198,7 +186,6 @@ fn program_links(store: &Store, row: &Row) -> Html {
     }
 }
 
-/// The properties of [`Watching`].
 #[derive(PartialEq, Properties)]
 pub(super) struct WatchingProps {
     pub(super) graded: Rc<Graded>,
@@ -242,7 +229,7 @@ pub(super) fn Watching(WatchingProps { graded, index, on_watch }: &WatchingProps
                 <p class="course-kicker">{ &row.submission.place }</p>
                 <h1 ref={heading} tabindex="-1">{ author(row) }</h1>
                 { feedback(row.is_met(), verdict, html! { <p>{ row.why(&|text| store.text(text)) }</p> }) }
-                { action_list(store, &actions) }
+                { text_list(store, "course-actions", &actions) }
             </article>
             <div class="course-footer">
                 <div class="course-navigation">

@@ -4,19 +4,18 @@ use super::game::protocol_name;
 use super::{QuizProps, practice, title};
 use crate::course::assignment::Membership;
 use crate::course::layout::Page;
-use crate::course::markup::link;
+use crate::course::markup::{choice_field, word_link};
 use crate::course::{assign, current_assignment, move_to, progress};
 use crate::i18n::count;
 use crate::store::Store;
-use crate::ui::form::{choices, input_value, is_checked, label, primary_button};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::form::{input_value, is_checked, label, primary_button};
+use crate::ui::hooks::{Watch, state_setter, state_updater, use_store};
 use consistory_course::exercise::Topic;
 use consistory_course::{Address, Quiz, host_state};
 use consistory_scene::{Text, text};
 use consistory_session::words::args::list;
 use yew::prelude::*;
 
-/// The form.
 #[component]
 pub(super) fn QuizForm(QuizProps { quiz }: &QuizProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
@@ -46,10 +45,7 @@ pub(super) fn QuizForm(QuizProps { quiz }: &QuizProps) -> Html {
             move_to(store, Address::Quiz(instance), true);
         }
     });
-    let oninput = Callback::from({
-        let seed = seed.setter();
-        move |event: InputEvent| seed.set(input_value(&event))
-    });
+    let oninput = state_setter(&seed, |event: InputEvent| input_value(&event));
     let onkeydown = start.filter_reform(move |event: KeyboardEvent| {
         (is_ready && event.key() == "Enter" && !event.is_composing()).then_some(())
     });
@@ -83,19 +79,14 @@ pub(super) fn QuizForm(QuizProps { quiz }: &QuizProps) -> Html {
                 <p>{ store.word("course.quiz.for-class-says") }</p>
                 { assign::fields(store, &title(store, &quiz), &Address::Quiz(quiz.clone()), bank_link(store, &quiz)) }
             } else if has_fixed_topics && !is_item && !store.settings().embedded {
-                <p>{ link(store, "", &Address::Quiz(Quiz::default()), store.word("course.quiz.make").into()) }</p>
+                <p>{ word_link(store, "", &Address::Quiz(Quiz::default()), "course.quiz.make") }</p>
             }
         </Page>
     }
 }
 
 fn bank_link(store: &Store, quiz: &Quiz) -> Html {
-    link(
-        store,
-        "button",
-        &Address::Bank(Quiz::new(&quiz.plan().unwrap_or_default(), None)),
-        store.word("course.bank").into(),
-    )
+    word_link(store, "button", &Address::Bank(Quiz::new(&quiz.plan().unwrap_or_default(), None)), "course.bank")
 }
 
 /// Describes the exercises of a quiz.
@@ -112,15 +103,11 @@ fn options(
     planned: usize,
 ) -> Html {
     let lengths = (1..=Quiz::COUNT_MAX).map(|length| (length.to_string(), length.to_string())).collect();
-    let length = length.setter();
-    let onchange = Callback::from(move |event: Event| length.set(input_value(&event).parse().ok()));
+    let onchange = state_setter(length, |event| input_value(&event).parse().ok());
     html! {
         <>
             { topic_choices(store, topics) }
-            <div class="course-field">
-                { label(store, "", "course-count", "course.quiz.count") }
-                { choices(Some("course-count".to_owned()), None, lengths, &planned.to_string(), onchange) }
-            </div>
+            { choice_field(store, ["course-count", "course.quiz.count"], lengths, &planned.to_string(), onchange) }
         </>
     }
 }
@@ -129,10 +116,9 @@ fn options(
 pub(in crate::course) fn topic_choices(store: &Store, topics: &UseStateHandle<Vec<Topic>>) -> Html {
     let checkbox = |topic: Topic| {
         let checked = topics.contains(&topic);
-        let topics = topics.clone();
-        let onchange = Callback::from(move |event: Event| {
+        let onchange = state_updater(topics, move |topics, event: Event| {
             let is_kept = |other: &Topic| if *other == topic { is_checked(&event) } else { topics.contains(other) };
-            topics.set(Topic::with_games().filter(is_kept).collect());
+            *topics = Topic::with_games().filter(is_kept).collect();
         });
         let title = if topic.is_game() { protocol_name(store, topic) } else { store.text(&topic.title()) };
         html! { <label class="course-option"><input type="checkbox" {checked} {onchange} /><span>{ title }</span></label> }

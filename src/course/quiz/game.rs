@@ -4,7 +4,7 @@
 use super::{Exercises, practice};
 use crate::course::document::use_protocols;
 use crate::course::layout::{Page, Study};
-use crate::course::markup::{link, problem_list};
+use crate::course::markup::{link, problem_alert, word_link};
 use crate::store::Store;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_course::exercise::{Exercise, Topic};
@@ -17,8 +17,7 @@ use yew::prelude::*;
 
 /// Returns the address of one game with a random seed.
 fn random_game_address(topic: Topic) -> Address {
-    let seeded_quiz = practice(&single_game(topic));
-    Address::Quiz(seeded_quiz)
+    Address::Quiz(practice(&single_game(topic)))
 }
 
 /// Returns a quiz whose only exercise is a game.
@@ -27,19 +26,16 @@ fn single_game(topic: Topic) -> Quiz {
     Quiz::new(&[topic], Some(exercise_count))
 }
 
-/// Returns the name of a game's protocol.
 pub(super) fn protocol_name(store: &Store, topic: Topic) -> String {
     find(topic.protocol()).map(|item| store.text(&item.protocol_title)).unwrap_or_default()
 }
 
-/// The list of the games.
 #[component]
 pub(in crate::course) fn Games() -> Html {
     let store = &use_store(Watch::SETTINGS);
     let item = |topic: Topic| {
         let summary = summary_of(topic.protocol()).map(|summary| store.text(&summary));
-        let no_class = "";
-        let game_link = link(store, no_class, &random_game_address(topic), protocol_name(store, topic).into());
+        let game_link = link(store, "", &random_game_address(topic), protocol_name(store, topic).into());
         html! { <li><h2>{ game_link }</h2><p>{ summary }</p></li> }
     };
     html! {
@@ -51,7 +47,6 @@ pub(in crate::course) fn Games() -> Html {
     }
 }
 
-/// The properties of [`OwnGamePage`].
 #[derive(PartialEq, Properties)]
 pub(in crate::course) struct OwnGameProps {
     pub(in crate::course) game: OwnGame,
@@ -66,11 +61,8 @@ pub(in crate::course) fn OwnGamePage(OwnGameProps { game }: &OwnGameProps) -> Ht
     let is_loaded = loading_page.is_none();
     // `exercises` is `None` until the protocol is loaded. It holds an error if no game can be made from the run.
     let exercises = use_memo((game.clone(), is_loaded), |(game, is_loaded)| {
-        if !*is_loaded {
-            return None;
-        }
         // The game is played as a quiz with a single exercise.
-        Some(game.exercise().map(|exercise| Rc::<[Exercise]>::from([exercise])))
+        is_loaded.then(|| game.exercise().map(|exercise| Rc::<[Exercise]>::from([exercise])))
     });
     // The node's name comes from the URL, so it is cut to 40 characters.
     let title = store.text(&text!("course.game.as", node = plain(format!("{:.40}", game.node))));
@@ -87,9 +79,9 @@ pub(in crate::course) fn OwnGamePage(OwnGameProps { game }: &OwnGameProps) -> Ht
         }
         Some(Err(problem)) => html! {
             <Page {title}>
-                <div role="alert">{ problem_list(store, &[problem], None) }</div>
+                { problem_alert(store, &problem) }
                 <div class="actions">
-                    { link(store, "button button-primary", &random_game_address(game.topic), store.word("course.game.generated").into()) }
+                    { word_link(store, "button button-primary", &random_game_address(game.topic), "course.game.generated") }
                     <a class="button" href={format!("#/{}", game.run)}>{ store.word("course.game.to-run") }</a>
                 </div>
             </Page>

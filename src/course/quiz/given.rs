@@ -1,5 +1,6 @@
 //! The table with an exercise's data.
 
+use crate::ui::elements::table_head;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_course::exercise::Table;
 use consistory_scene::Text;
@@ -8,7 +9,6 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The properties of [`Given`].
 #[derive(PartialEq, Properties)]
 pub(super) struct GivenProps {
     pub(super) table: Table,
@@ -16,7 +16,6 @@ pub(super) struct GivenProps {
     pub(super) row: Option<usize>,
 }
 
-/// The table.
 #[component]
 pub(super) fn Given(GivenProps { table, row }: &GivenProps) -> Html {
     let store = &use_store(Watch::topics(Topics::PARAMETERS));
@@ -35,7 +34,7 @@ pub(super) fn Given(GivenProps { table, row }: &GivenProps) -> Html {
     };
     html! {
         <table ref={node} class="course-given">
-            <thead><tr>{ for table.header.iter().map(|title| html! { <th scope="col">{ store.text(title) }</th> }) }</tr></thead>
+            { table_head(table.header.iter().map(|title| store.text(title)).collect()) }
             <tbody>
                 for (index, cells) in table.rows.iter().enumerate() {
                     <tr aria-current={(*row == Some(index)).then_some("true")}>{ for cells.iter().enumerate().map(cell) }</tr>

@@ -17,7 +17,6 @@ pub(super) struct HarmSearch {
     latest: UseStateHandle<Option<StartedSearch>>,
 }
 
-/// A search that the learner has started.
 #[derive(PartialEq)]
 struct StartedSearch {
     mistake: Mistake,
@@ -25,40 +24,25 @@ struct StartedSearch {
     harm: Option<Harm>,
 }
 
-/// How far a search has come.
-enum Progress<'a> {
-    NotStarted,
-    Searching,
-    Done(&'a Harm),
-}
-
 /// Returns the search for a mistake. It starts when the learner asks for it.
 #[hook]
 pub(super) fn use_harm_search(mistake: Option<Mistake>) -> HarmSearch {
     // The state is cleared whenever the mistake changes.
     let latest = use_state_eq(|| None);
-    use_effect_with(mistake.clone(), {
-        let latest = latest.setter();
-        move |_| latest.set(None)
-    });
+    use_effect_with((mistake.clone(), latest.setter()), |(_, latest)| latest.set(None));
     HarmSearch { mistake, latest }
 }
 
 impl HarmSearch {
-    fn progress(&self) -> Progress<'_> {
-        let Some(search) = self.latest.as_ref() else { return Progress::NotStarted };
+    /// Returns the search for the current mistake, once the learner has started it.
+    fn started(&self) -> Option<&StartedSearch> {
         // The effect that clears an outdated search runs only after the component has rendered.
-        let is_for_current_mistake = Some(&search.mistake) == self.mistake.as_ref();
-        if !is_for_current_mistake {
-            return Progress::NotStarted;
-        }
-        search.harm.as_ref().map_or(Progress::Searching, Progress::Done)
+        self.latest.as_ref().filter(|search| Some(&search.mistake) == self.mistake.as_ref())
     }
 
     /// Returns the run in which the mistake does harm, once it has been found.
     pub(super) fn clip(&self) -> Option<&Clip> {
-        let Progress::Done(harm) = self.progress() else { return None };
-        harm.clip.as_ref()
+        self.started()?.harm.as_ref()?.clip.as_ref()
     }
 
     /// Renders the button that starts the search, or its result.
@@ -79,14 +63,14 @@ impl HarmSearch {
             };
             Timeout::new(PAINT_MS, search).forget();
         });
-        let status = match self.progress() {
-            Progress::NotStarted => String::new(),
-            Progress::Searching => store.word("course.game.searching"),
-            Progress::Done(harm) => store.text(&harm.summary),
+        let status = match self.started() {
+            None => String::new(),
+            Some(StartedSearch { harm: None, .. }) => store.word("course.game.searching"),
+            Some(StartedSearch { harm: Some(harm), .. }) => store.text(&harm.summary),
         };
         html! {
             <div class="course-harm">
-                if matches!(self.progress(), Progress::NotStarted) {
+                if self.started().is_none() {
                     { button(store, "button", "course.game.harm", start) }
                 }
                 <p role="status">{ status }</p>

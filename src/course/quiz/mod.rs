@@ -12,10 +12,10 @@ pub(super) use game::{Games, OwnGamePage};
 use super::assignment::Membership;
 use super::document::use_protocols;
 use super::layout::{Study, problem_page, use_heading_focus};
-use super::markup::{link, out_of, stepper};
+use super::markup::{out_of, stepper, word_link};
 use super::player::{Opening, use_player};
 use super::print::{print, use_handout};
-use super::progress::{self, Record, use_keyed_record};
+use super::progress::{self, Record, use_record};
 use super::score::use_quiz_report;
 use super::{assign, assignment};
 use crate::store::Store;
@@ -34,7 +34,6 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The properties of [`QuizPage`].
 #[derive(PartialEq, Properties)]
 pub(super) struct QuizProps {
     pub(super) quiz: Quiz,
@@ -115,7 +114,7 @@ enum Stage {
 fn Exercises(ExercisesProps { title, heading: kicker, address, again: next_quiz, exercises }: &ExercisesProps) -> Html {
     let store = &use_store(Watch::topics(Topics::PARAMETERS));
     let key = use_memo((), |()| progress::read(store).quiz_key(address));
-    let record = use_keyed_record(store, Some((*key).clone()), |progress| &mut progress.quizzes);
+    let record = use_record(store, Some((*key).clone()), |progress| &mut progress.quizzes);
     let recorded = record.get();
     let is_done = |index: usize| recorded.exercise_score(index, &exercises[index]).is_complete;
     let first_unfinished = (0..exercises.len()).find(|index| !is_done(*index));
@@ -168,11 +167,8 @@ fn Exercises(ExercisesProps { title, heading: kicker, address, again: next_quiz,
         html! { <Answered part={exercise.parts[number].clone()} response={responses[number].clone()} {is_fresh} /> }
     };
     let earlier_parts = if is_game { 0..0 } else { 0..current };
-    let next = if index + 1 < exercises.len() {
-        Some(index + 1)
-    } else {
-        first_unfinished.filter(|unfinished| *unfinished != index)
-    };
+    let is_last = index + 1 == exercises.len();
+    let next = if is_last { first_unfinished.filter(|unfinished| *unfinished != index) } else { Some(index + 1) };
     let onward = if is_done(index) {
         next.map(|next| ("course.quiz.next", (next, Stage::Opened)))
     } else {
@@ -257,7 +253,7 @@ fn again(store: &Store, quiz: &Quiz) -> Option<Html> {
         return None;
     }
     let address = Address::Quiz(practice(quiz));
-    Some(link(store, "button button-primary", &address, store.word("course.quiz.again").into()))
+    Some(word_link(store, "button button-primary", &address, "course.quiz.again"))
 }
 
 fn ending(store: &Store, result: Score, exercises: usize) -> Html {

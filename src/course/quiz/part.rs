@@ -1,11 +1,11 @@
 //! A part of an exercise: the form in which it is answered, and its correction.
 
 use crate::browser::focus;
-use crate::course::markup::{feedback, option};
+use crate::course::markup::{feedback, option, text_list};
 use crate::store::{Store, View, ViewChange};
 use crate::ui::elements::button;
-use crate::ui::form::{input_value, is_checked};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::form::{input_value, is_checked, on_enter};
+use crate::ui::hooks::{Watch, state_updater, use_store};
 use consistory_course::exercise::{Choice, Field, Input, Part, Response};
 use consistory_scene::text;
 use consistory_session::Topics;
@@ -13,7 +13,6 @@ use std::collections::BTreeSet;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The properties of [`Question`].
 #[derive(PartialEq, Properties)]
 pub(super) struct QuestionProps {
     pub(super) part: Part,
@@ -64,13 +63,8 @@ pub(super) fn Question(QuestionProps { part, is_fresh, on_response }: &QuestionP
             let options = input.choices().into_iter().enumerate().map(|(index, choice)| {
                 // An option can appear below the pointer in the middle of a double click on "Next question".
                 let onclick = choose.filter_reform(move |event: MouseEvent| (event.detail() < 2).then_some(index));
-                option(
-                    store,
-                    store.text(&choice.label).into(),
-                    false,
-                    None,
-                    Callback::from(move |event| _ = onclick.emit(event)),
-                )
+                let onclick = Callback::from(move |event| _ = onclick.emit(event));
+                option(store, store.text(&choice.label).into(), false, None, onclick)
             });
             html! {
                 <>
@@ -109,10 +103,8 @@ fn Several(SeveralProps { choices, on_response }: &SeveralProps) -> Html {
     let chosen = use_state_eq(BTreeSet::new);
     let checkbox = |(index, choice): (usize, &Choice)| {
         let checked = chosen.contains(&index);
-        let chosen = chosen.clone();
-        let onchange = Callback::from(move |event: Event| {
-            let others = chosen.iter().copied().filter(|other| *other != index);
-            chosen.set(others.chain(is_checked(&event).then_some(index)).collect());
+        let onchange = state_updater(&chosen, move |chosen, event: Event| {
+            _ = if is_checked(&event) { chosen.insert(index) } else { chosen.remove(&index) };
         });
         html! { <label class="course-option"><input type="checkbox" {checked} {onchange} /><span>{ store.text(&choice.label) }</span></label> }
     };
@@ -161,14 +153,8 @@ fn Numbers(NumbersProps { fields, on_response }: &NumbersProps) -> Html {
     let field = |(index, field): (usize, &Field)| {
         let value = texts.borrow()[index].clone();
         let texts = texts.clone();
-        let submit = submit.clone();
         let oninput = move |event: InputEvent| texts.borrow_mut()[index] = input_value(&event);
-        let onkeydown = move |event: KeyboardEvent| {
-            if event.key() == "Enter" && !event.is_composing() {
-                event.prevent_default();
-                submit.emit(());
-            }
-        };
+        let onkeydown = on_enter(submit.clone());
         html! {
             <label>
                 <span>{ store.text(&field.label) }</span>
@@ -195,7 +181,6 @@ fn Numbers(NumbersProps { fields, on_response }: &NumbersProps) -> Html {
     }
 }
 
-/// The properties of [`Answered`].
 #[derive(PartialEq, Properties)]
 pub(super) struct AnsweredProps {
     pub(super) part: Part,
@@ -217,7 +202,7 @@ pub(super) fn Answered(AnsweredProps { part, response, is_fresh }: &AnsweredProp
     let sentence = |key, response| store.text(&text!(key, answer = part.input.describe(response)));
     let explanation = html! {
         <>
-            <ul class="course-goals">{ for part.mistakes(response).iter().map(|text| html! { <li>{ store.text(text) }</li> }) }</ul>
+            { text_list(store, "course-goals", &part.mistakes(response)) }
             if !is_right {
                 <p><strong>{ sentence("course.part.answer", &answer) }</strong></p>
             }

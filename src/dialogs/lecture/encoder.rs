@@ -1,7 +1,7 @@
 //! Encodes pictures as a looping GIF. A frame stores only the pixels that changed, and identical pictures share a frame.
 
-use super::palette::{Palette, Rgb, TRANSPARENT};
 use gif::{Encoder, EncodingError, Frame, Repeat};
+use std::collections::HashMap;
 
 /// The side of the smallest square that counts as a filled area, in pixels. Lines and letters are thinner.
 const AREA_SIDE: usize = 3;
@@ -14,7 +14,6 @@ pub(super) struct GifEncoder {
     width: u16,
     height: u16,
     palette: Palette,
-    /// The previous picture.
     previous: Vec<u8>,
     /// The palette index that each pixel shows after the last frame.
     shown: Vec<u8>,
@@ -109,6 +108,73 @@ fn frame(changes: &[Change]) -> Option<Frame<'static>> {
     // The encoder reserves half a byte per pixel, which would add up to hundreds of megabytes.
     frame.buffer.to_mut().shrink_to_fit();
     Some(frame)
+}
+
+/// Red, green and blue.
+type Rgb = [u8; 3];
+
+/// The index of a pixel that keeps the colour of the previous frame.
+const TRANSPARENT: u8 = 0;
+
+/// The size from which blends are no longer added. The rest is reserved for areas that appear later.
+const BLENDS_MAX: usize = 176;
+/// The greatest squared distance at which a blend is replaced by an existing colour. Fewer blends give smaller files.
+const BLEND_TOLERANCE: u32 = 3 * 20 * 20;
+
+/// The up to 255 colours that all frames share. An index never changes its colour.
+///
+/// A general quantiser needs every frame in advance and shifts flat colours. This palette instead grows as the frames
+/// arrive: the few colours of filled areas are kept exactly, and the many blends at their edges are approximated.
+struct Palette {
+    /// The colours by index. That of [`TRANSPARENT`] is unused.
+    colours: Vec<Rgb>,
+    /// The index of each colour that has been looked up.
+    indices: HashMap<Rgb, u8>,
+}
+
+impl Palette {
+    fn new() -> Self {
+        Self { colours: vec![Rgb::default()], indices: HashMap::new() }
+    }
+
+    /// Adds the colour of a filled area, if it is new and there is room.
+    fn add_exact(&mut self, colour: Rgb) {
+        if self.indices.get(&colour).is_none_or(|index| self.colours[usize::from(*index)] != colour) {
+            self.add(colour);
+        }
+    }
+
+    /// Returns the index of a colour or of a similar one.
+    fn index_of(&mut self, colour: Rgb) -> u8 {
+        if let Some(index) = self.indices.get(&colour) {
+            return *index;
+        }
+        let known = (0..=u8::MAX).zip(&self.colours).skip(1);
+        let nearest = known.map(|(index, other)| (distance(colour, *other), index)).min();
+        let (error, index) = nearest.unwrap_or((u32::MAX, TRANSPARENT));
+        let is_added = error > BLEND_TOLERANCE && self.colours.len() < BLENDS_MAX;
+        let index = is_added.then(|| self.add(colour)).flatten().unwrap_or(index);
+        self.indices.insert(colour, index);
+        index
+    }
+
+    /// Returns the colours by index, as consecutive bytes.
+    fn as_bytes(&self) -> &[u8] {
+        self.colours.as_flattened()
+    }
+
+    /// Appends a colour and returns its index, or `None` if the palette is full.
+    fn add(&mut self, colour: Rgb) -> Option<u8> {
+        let index = u8::try_from(self.colours.len()).ok()?;
+        self.colours.push(colour);
+        self.indices.insert(colour, index);
+        Some(index)
+    }
+}
+
+/// Returns the squared distance between two colours.
+fn distance(one: Rgb, other: Rgb) -> u32 {
+    one.into_iter().zip(other).map(|(left, right)| u32::from(left.abs_diff(right)).pow(2)).sum()
 }
 
 #[cfg(test)]

@@ -1,7 +1,6 @@
 //! The exports for lectures: the walkthrough as one image per step, and a range of time as an animation.
 
 mod encoder;
-mod palette;
 mod schedule;
 mod task;
 
@@ -12,8 +11,8 @@ use crate::store::pace::reading_ms;
 use crate::store::{SPEEDS, Store};
 use crate::timeline::speed_choices;
 use crate::ui::elements::{button, subtitle};
-use crate::ui::form::{choices, input_value, label, primary_button, switch};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::form::{input_value, labelled_choices, primary_button, switch};
+use crate::ui::hooks::{Watch, state_setter, state_updater, use_store};
 use consistory_kernel::Time;
 use consistory_scene::{Text, text};
 use consistory_session::narration::Step;
@@ -61,11 +60,8 @@ impl Exporter {
             exporter.running.replace(Some(running));
             exporter.status.set(Status::Running(0, 0));
             let status = exporter.status.setter();
-            let progress = exporter.status.setter();
-            let task = Task {
-                cancellation,
-                on_progress: Callback::from(move |(done, total)| progress.set(Status::Running(done, total))),
-            };
+            let on_progress = state_setter(&exporter.status, |(done, total)| Status::Running(done, total));
+            let task = Task { cancellation, on_progress };
             let store = store.clone();
             let request = request.clone();
             spawn_local(async move {
@@ -111,7 +107,6 @@ impl Exporter {
     }
 }
 
-/// The forms of both exports.
 #[component]
 pub(crate) fn LectureExports() -> Html {
     html! { <><StepsForm /><AnimationForm /></> }
@@ -174,7 +169,6 @@ fn reading_pauses(store: &Store) -> Vec<(Time, u32)> {
     narrated_lines(store).iter().map(|line| (line.time, reading_ms(&store.text(&line.text)))).collect()
 }
 
-/// Describes how long an animation lasts.
 fn duration(frames: &Schedule) -> Text {
     let hundredths: usize = frames.values().copied().map(usize::from).sum();
     text!("lecture.duration", seconds = count(hundredths.div_ceil(100)))
@@ -198,22 +192,17 @@ fn AnimationForm() -> Html {
     };
     let is_enabled = frames.is_ok() && !exporter.is_running();
     let start = exporter.start(store, Request::Animation(frames.unwrap_or_default()));
-    let on_speed = {
-        let speed = speed.setter();
-        Callback::from(move |event: Event| {
-            if let Some(index) = input_value(&event).parse().ok().filter(|index| *index < SPEEDS.len()) {
-                speed.set(index);
-            }
-        })
-    };
+    let on_speed = state_updater(&speed, |speed, event| {
+        *speed = input_value(&event).parse().ok().filter(|index| *index < SPEEDS.len()).unwrap_or(*speed);
+    });
+    let (speeds, chosen) = (speed_choices(store), speed.to_string());
     html! {
         <div class="order" role="group" aria-label={store.word("lecture.animation")}>
             { subtitle(store, "lecture.animation") }
             <div class="order-fields">
                 { fields.view(store, "animation-about") }
                 <div class="order-field">
-                    { label(store, "", "animation-speed", "timeline.speed") }
-                    { choices(Some("animation-speed".to_owned()), None, speed_choices(store), &speed.to_string(), on_speed) }
+                    { labelled_choices(store, ["animation-speed", "timeline.speed"], speeds, &chosen, on_speed) }
                 </div>
                 if !pauses.is_empty() {
                     <div class="order-field-wide">{ switch(store, "lecture.pauses", &is_pausing) }</div>

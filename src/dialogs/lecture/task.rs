@@ -21,7 +21,6 @@ use yew::Callback;
 /// The number of events that are simulated before the browser gets a turn.
 const EVENTS_PER_TASK: u32 = 2_000;
 
-/// What to export.
 #[derive(Clone)]
 pub(super) enum Request {
     /// The steps of the walkthrough, in the format 4:3 or 16:9.
@@ -119,10 +118,8 @@ impl Task {
             document += &slides.step(run, index)?;
             self.yield_to_browser().await?;
         }
-        printing::print(
-            if is_wide { "sheet-slides sheet-wide" } else { "sheet-slides" },
-            Rc::new(move |_| document.clone()),
-        );
+        let class = if is_wide { "sheet-slides sheet-wide" } else { "sheet-slides" };
+        printing::print(class, Rc::new(move |_| document.clone()));
         Ok(())
     }
 
@@ -146,23 +143,16 @@ impl Task {
         archive.finish().map_err(|_| failed("lecture.failed"))
     }
 
-    async fn animation(
-        &self,
-        slides: &Slides<'_>,
-        run: &mut dyn Session,
-        schedule: &Schedule,
-    ) -> Result<Vec<u8>, Stop> {
+    async fn animation(&self, slides: &Slides<'_>, run: &mut dyn Session, frames: &Schedule) -> Result<Vec<u8>, Stop> {
         let raster = Raster::new().ok_or_else(|| failed("lecture.failed"))?;
         let mut encoder = GifEncoder::new(Slides::WIDTH, Slides::HEIGHT);
         let mut animation = Animation::new(slides);
-        for (index, (time, delay)) in schedule.iter().enumerate() {
-            self.report(index, schedule.len())?;
+        for (index, (time, delay)) in frames.iter().enumerate() {
+            self.report(index, frames.len())?;
             self.seek(run, *time).await?;
+            let svg = animation.frame(run, 10.0 * f64::from(*delay));
             // Loading the image gives the browser a turn. A timer would too, but is throttled in a background tab.
-            raster
-                .draw(&animation.frame(run, 10.0 * f64::from(*delay)), 1)
-                .await
-                .ok_or_else(|| failed("lecture.images-blocked"))?;
+            raster.draw(&svg, 1).await.ok_or_else(|| failed("lecture.images-blocked"))?;
             encoder.push(raster.pixels().ok_or_else(|| failed("lecture.failed"))?, *delay);
         }
         encoder.finish().map_err(|_| failed("lecture.failed"))

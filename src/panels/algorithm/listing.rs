@@ -4,7 +4,7 @@ use super::line::{LineView, line_id};
 use crate::browser::focus;
 use crate::panels::rules::Turn;
 use crate::store::{Store, View};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, state_updater, use_store};
 use consistory_catalog::{Execution, Listing};
 use consistory_kernel::{MS, ProcessId};
 use consistory_scene::{Arg, Text, text};
@@ -44,10 +44,7 @@ pub(super) fn Pseudocode(&PseudocodeProps { source }: &PseudocodeProps) -> Html 
     let activation = use_state_eq(|| None::<Activation>);
     let turn = use_memo((), |()| Turn::default());
     let scroller = use_node_ref();
-    use_effect_with((*activation).clone(), {
-        let scroller = scroller.clone();
-        move |activation| reveal(&scroller, activation.as_ref())
-    });
+    use_effect_with((scroller.clone(), (*activation).clone()), |(scroller, last)| reveal(scroller, last.as_ref()));
 
     let Some(listing) = &*listing else { return Html::default() };
     let executions = listing.executions(Option::as_ref(&latest).map_or(&[], |step| &step.traces));
@@ -72,14 +69,11 @@ pub(super) fn Pseudocode(&PseudocodeProps { source }: &PseudocodeProps) -> Html 
         let first = lines.start;
         let is_relevant = executions[first].is_some() || has_disabled_line(listing, lines.clone(), &rules);
         let is_open = toggled.get(&first).copied().unwrap_or(is_relevant);
-        let toggled = toggled.clone();
-        let onclick = Callback::from(move |_| {
-            let mut changed = (*toggled).clone();
+        let onclick = state_updater(&toggled, move |toggled, _: MouseEvent| {
             // Toggling back returns the procedure to following the run.
-            if changed.remove(&first).is_none_or(|_| is_open == is_relevant) {
-                changed.insert(first, !is_open);
+            if toggled.remove(&first).is_none_or(|_| is_open == is_relevant) {
+                toggled.insert(first, !is_open);
             }
-            toggled.set(changed);
         });
         let name = text!("code.procedure", name = listing.lines()[first].code.to_owned());
         html! {
@@ -113,9 +107,7 @@ fn selected_node(store: &Store) -> Option<ProcessId> {
 
 fn heading(step: Option<&TracedStep>, node: Option<ProcessId>) -> Text {
     match (step, node) {
-        (Some(step), _) => {
-            text!("code.step", node = step.node, time = Arg::Time(step.time))
-        }
+        (Some(step), _) => text!("code.step", node = step.node, time = Arg::Time(step.time)),
         (None, Some(node)) => text!("code.no-step-of", node),
         (None, None) => Text::key("code.no-step"),
     }

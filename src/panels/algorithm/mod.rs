@@ -14,7 +14,6 @@ use consistory_session::{Topics, register_words, summary_of};
 use listing::Pseudocode;
 use yew::prelude::*;
 
-/// The properties of [`Algorithm`].
 #[derive(Properties)]
 pub(crate) struct AlgorithmProps {
     /// The articles in the user's language.

@@ -2,17 +2,17 @@
 
 use super::differences::differences;
 use crate::i18n::{milliseconds, number};
+use crate::panels::feed::event_button;
+use crate::panels::history::verdicts::{join_names, use_verdicts};
 use crate::store::{Store, ViewChange};
-use crate::ui::elements::{empty, row_button, subtitle};
+use crate::ui::elements::{empty, scrolling_table, subtitle};
 use crate::ui::form::{Choice, choices, input_value};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, state_setter, use_store};
 use consistory_scene::{Arg, BranchLine, FeedLine, Text, text};
-use consistory_session::analysis::verdicts::{Verdicts, check_history};
+use consistory_session::analysis::verdicts::Verdicts;
 use consistory_session::views::diff::{BranchDiff, BranchOutcome, OperationCounts, diff};
 use consistory_session::views::history::ClientHistory;
 use consistory_session::{Command, Selection, Topics};
-use gloo::timers::callback::Timeout;
-use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -37,14 +37,6 @@ const METRICS: [&str; 11] = [
 /// A branch's value for each of [`METRICS`].
 type Column = [String; METRICS.len()];
 
-/// A client history and the checker's verdicts on it.
-#[derive(Clone, PartialEq)]
-struct CheckedHistory {
-    client_history: Rc<ClientHistory>,
-    verdicts: Rc<Verdicts>,
-}
-
-/// Returns the display name of a branch.
 fn branch_name(store: &Store, branch: u32) -> String {
     store.text(&text!("compare.branch", number = Arg::Number(i64::from(branch) + 1)))
 }
@@ -53,15 +45,6 @@ fn branch_name(store: &Store, branch: u32) -> String {
 fn default_sides(branches: &[BranchLine]) -> [u32; 2] {
     let current = branches.iter().find(|branch| branch.current && branch.id > 0);
     [0, current.or(branches.last()).map_or(0, |branch| branch.id)]
-}
-
-/// Joins names with the language's separator.
-fn join_names(store: &Store, names: &[Text]) -> String {
-    if names.is_empty() {
-        return store.word("compare.none");
-    }
-    let names: Vec<String> = names.iter().map(|name| store.text(name)).collect();
-    names.join(&store.word("verdict.and"))
 }
 
 fn column(
@@ -94,29 +77,19 @@ fn column(
 }
 
 fn metrics_table(store: &Store, headings: [String; 2], [one, other]: &[Column; 2]) -> Html {
-    html! {
-        <div class="scroll-x" tabindex="0" role="region" aria-label={store.word("compare.figures")}>
-            <table class="compare-table">
-                <thead>
-                    <tr>
-                        <th scope="col">{ store.word("compare.figure") }</th>
-                        for (side, heading) in headings.into_iter().enumerate() {
-                            <th key={side} scope="col">{ heading }</th>
-                        }
-                    </tr>
-                </thead>
-                <tbody>
-                    for ((name, one), other) in METRICS.into_iter().zip(one).zip(other) {
-                        <tr key={name} class={(one != other).then_some("compare-differs")}>
-                            <th scope="row">{ store.word(name) }</th>
-                            <td>{ one.clone() }</td>
-                            <td>{ other.clone() }</td>
-                        </tr>
-                    }
-                </tbody>
-            </table>
-        </div>
-    }
+    let body = html! {
+        <tbody>
+            for ((name, one), other) in METRICS.into_iter().zip(one).zip(other) {
+                <tr key={name} class={(one != other).then_some("compare-differs")}>
+                    <th scope="row">{ store.word(name) }</th>
+                    <td>{ one }</td>
+                    <td>{ other }</td>
+                </tr>
+            }
+        </tbody>
+    };
+    let headings = [store.word("compare.figure")].into_iter().chain(headings).collect();
+    scrolling_table(store, "compare-table", "compare.figures", headings, body)
 }
 
 /// Renders an event as a button that switches to its branch and goes to it.
@@ -127,13 +100,9 @@ fn event(store: &Store, branch: u32, line: &FeedLine) -> Html {
         store.apply(Command::SeekStep { step });
         store.update_view(ViewChange::Select(Some(Selection::Step(step))));
     });
-    let content = html! {
-        <>
-            <span class="event-time">{ milliseconds(store.language(), line.time) }</span>
-            <span class="event-text">{ branch_name(store, branch) }{ ": " }{ store.text(&line.text) }</span>
-        </>
-    };
-    row_button("line-button event-button", Some(store.word("feed.go")), None, content, go)
+    let text =
+        html! { <span class="event-text">{ branch_name(store, branch) }{ ": " }{ store.text(&line.text) }</span> };
+    event_button(store, line.time, text, go)
 }
 
 fn divergence(store: &Store, comparison: &BranchDiff) -> Html {
@@ -154,7 +123,6 @@ fn divergence(store: &Store, comparison: &BranchDiff) -> Html {
     }
 }
 
-/// Renders the branch selector of one side.
 fn branch_selector(
     store: &Store,
     chosen: &UseStateHandle<(u32, [u32; 2])>,
@@ -162,59 +130,17 @@ fn branch_selector(
     sides: [u32; 2],
     (index, title): (usize, &'static str),
 ) -> Html {
-    let (chosen, run) = (chosen.setter(), store.run_id());
-    let onchange = Callback::from(move |event: Event| {
+    let run = store.run_id();
+    let onchange = state_setter(chosen, move |event| {
         let mut changed = sides;
-        if let (Some(side), Ok(branch)) = (changed.get_mut(index), input_value(&event).parse::<u32>()) {
-            *side = branch;
-        }
-        chosen.set((run, changed));
+        changed[index] = input_value(&event).parse().unwrap_or(sides[index]);
+        (run, changed)
     });
     let choice = |branch: &BranchLine| -> Choice {
         let label = format!("{}. {}", i64::from(branch.id) + 1, store.text(&branch.label));
         (branch.id.to_string(), label)
     };
-    let value = sides.get(index).map(u32::to_string).unwrap_or_default();
-    choices(None, Some(store.word(title)), branches.iter().map(choice).collect(), &value, onchange)
-}
-
-fn verdicts_of<'a>(checked: &'a [CheckedHistory], client_history: &ClientHistory) -> Option<&'a Verdicts> {
-    checked
-        .iter()
-        .find(|checked| checked.client_history.history == client_history.history)
-        .map(|checked| &*checked.verdicts)
-}
-
-/// Returns the most recently checked histories. Checks those of `histories` that are missing, each in a task of its own so
-/// that no frame waits.
-#[hook]
-fn use_verdicts(histories: Vec<Rc<ClientHistory>>) -> UseStateHandle<Vec<CheckedHistory>> {
-    let checked = use_state(Vec::new);
-    let is_checking = use_ref(|| Cell::new(false));
-    use_effect({
-        let checked = checked.clone();
-        move || {
-            let is_unchecked = |client_history: &Rc<ClientHistory>| {
-                !client_history.operations.is_empty() && verdicts_of(&checked, client_history).is_none()
-            };
-            let Some(client_history) = histories.into_iter().find(is_unchecked) else { return };
-            if is_checking.replace(true) {
-                return;
-            }
-            let check = move || {
-                let verdicts = Rc::new(check_history(&client_history));
-                is_checking.set(false);
-                let mut cache = checked.to_vec();
-                if cache.len() >= CACHE_SIZE {
-                    cache.remove(0);
-                }
-                cache.push(CheckedHistory { client_history, verdicts });
-                checked.set(cache);
-            };
-            Timeout::new(0, check).forget();
-        }
-    });
-    checked
+    choices(None, Some(store.word(title)), branches.iter().map(choice).collect(), &sides[index].to_string(), onchange)
 }
 
 /// Compares two branches that the user chooses.
@@ -235,14 +161,13 @@ pub(super) fn Branches() -> Html {
         // Verdicts do not depend on faults.
         [one, other].map(|future| Rc::new(ClientHistory::from_events(future.turns.clone(), *object, &[])))
     });
-    let checked = use_verdicts(histories.iter().flatten().cloned().collect());
+    let verdicts = use_verdicts(histories.iter().flatten().cloned().collect(), CACHE_SIZE);
 
-    let (Some((comparison, nodes)), Some([left_history, right_history])) = (found, histories) else {
+    let (Some((comparison, nodes)), Some(histories)) = (found, histories) else {
         return empty(store, "compare.one-branch");
     };
     let BranchDiff { one, other, .. } = &comparison;
-    let columns = [(one, left_history), (other, right_history)]
-        .map(|(future, client_history)| column(store, future, &client_history, verdicts_of(&checked, &client_history)));
+    let columns = [0, 1].map(|side| column(store, [one, other][side], &histories[side], verdicts[side].as_deref()));
     let headings = || sides.map(|branch| branch_name(store, branch));
     let until = text!("compare.until", time = Arg::Time(one.end.moment.time));
     html! {

@@ -1,27 +1,18 @@
 //! A table of the differences between two states, with a group of rows for each node.
 
+use crate::panels::action::status_word;
 use crate::panels::matrix::cell_html;
 use crate::store::Store;
-use crate::ui::elements::empty;
-use consistory_scene::{Cell, LogKind, Status, Text};
+use crate::ui::elements::{empty, scrolling_table};
+use consistory_scene::{Cell, LogKind, Text};
 use consistory_session::views::diff::{Change, NodeDiff};
 use yew::prelude::*;
 
 /// A label and the value on each side.
 type Row = (String, Html, Html);
 
-fn status_text(status: Status) -> Text {
-    Text::key(match status {
-        Status::Up => "status.up",
-        Status::Crashed => "status.crashed",
-        Status::Paused => "status.paused",
-        Status::Absent => "kernel.status.absent",
-    })
-}
-
 fn text_cell(store: &Store, value: Option<&Text>) -> Html {
-    let content = value.map_or_else(|| store.word("compare.none"), |text| store.text(text));
-    html! { { content } }
+    value.map_or_else(|| store.word("compare.none"), |text| store.text(text)).into()
 }
 
 fn text_row(store: &Store, name: String, change: &Change<Text>) -> Row {
@@ -46,7 +37,8 @@ fn cells(store: &Store, kind: LogKind, cells: &[&Cell]) -> Html {
 fn rows(store: &Store, node: &NodeDiff) -> Vec<Row> {
     let mut rows = Vec::new();
     if let Some(Change { one, other }) = &node.status {
-        let change = Change { one: one.map(status_text), other: other.map(status_text) };
+        let [one, other] = [one, other].map(|status| status.map(status_word).map(Text::key));
+        let change = Change { one, other };
         rows.push(text_row(store, store.word("compare.status"), &change));
     }
     for (name, change) in [("compare.role", &node.role), ("compare.badge", &node.badge)] {
@@ -69,11 +61,7 @@ fn group(store: &Store, node: &NodeDiff) -> Html {
                 <th scope="rowgroup" colspan="3" class="compare-node">{ store.process_name(node.id) }</th>
             </tr>
             for (position, (name, one, other)) in rows(store, node).into_iter().enumerate() {
-                <tr key={position}>
-                    <th scope="row">{ name }</th>
-                    <td>{ one }</td>
-                    <td>{ other }</td>
-                </tr>
+                <tr key={position}><th scope="row">{ name }</th><td>{ one }</td><td>{ other }</td></tr>
             }
         </tbody>
     }
@@ -84,21 +72,7 @@ pub(super) fn differences(store: &Store, nodes: &[NodeDiff], headings: [String; 
     if nodes.is_empty() {
         return empty(store, "compare.nothing");
     }
-    let [one, other] = headings;
-    html! {
-        <div class="scroll-x" tabindex="0" role="region" aria-label={store.word("compare.caption")}>
-            <table class="compare-table">
-                <thead>
-                    <tr>
-                        <th scope="col">{ store.word("compare.field") }</th>
-                        <th scope="col">{ one }</th>
-                        <th scope="col">{ other }</th>
-                    </tr>
-                </thead>
-                for node in nodes {
-                    { group(store, node) }
-                }
-            </table>
-        </div>
-    }
+    let headings = [store.word("compare.field")].into_iter().chain(headings).collect();
+    let groups = nodes.iter().map(|node| group(store, node)).collect();
+    scrolling_table(store, "compare-table", "compare.caption", headings, groups)
 }

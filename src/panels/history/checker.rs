@@ -9,12 +9,12 @@ use crate::dialogs::iframe;
 use crate::store::Store;
 use crate::ui::draft::{DraftHandle, use_draft};
 use crate::ui::elements::button;
-use crate::ui::form::label;
+use crate::ui::form::{label, take_files};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_session::analysis::small_history::SmallHistory;
 use gloo::events::EventListener;
 use std::rc::Rc;
-use web_sys::{DragEvent, HtmlInputElement};
+use web_sys::DragEvent;
 use yew::prelude::*;
 
 /// The example histories. Each is a pair: the translation key of its name, and the history's text.
@@ -38,16 +38,14 @@ pub(crate) fn Checker() -> Html {
     let draft = use_draft(store, "history");
     let field = use_node_ref();
     let linked = use_state_eq(linked_history);
-    use_effect_with(store.clone(), {
-        let linked = linked.setter();
-        move |store| {
-            if linked_history().is_none() {
-                store.write_dialog_url(CHECKER);
-            }
-            let follow = move |_: &Event| linked.set(linked_history());
-            let listener = web_sys::window().map(|window| EventListener::new(&window, "popstate", follow));
-            move || drop(listener)
+    use_effect_with((store.clone(), linked.setter()), |(store, linked)| {
+        if linked_history().is_none() {
+            store.write_dialog_url(CHECKER);
         }
+        let linked = linked.clone();
+        let follow = move |_: &Event| linked.set(linked_history());
+        let listener = web_sys::window().map(|window| EventListener::new(&window, "popstate", follow));
+        move || drop(listener)
     });
     if let Some(text) = &*linked {
         return html! { <LinkedHistory key={text.clone()} text={text.clone()} /> };
@@ -116,15 +114,10 @@ fn LinkedHistory(LinkedProps { text }: &LinkedProps) -> Html {
 }
 
 fn form(store: &Store, import: &Import, draft: &DraftHandle, field: &NodeRef) -> Html {
-    let choose = Callback::from({
-        let import = import.clone();
-        move |event: Event| {
-            let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
-            if let Some(file) = input.files().and_then(|files| files.get(0)) {
-                import.import_file(file);
-            }
-            // Clear the input, so that the same file can be chosen again after it has been edited.
-            input.set_value("");
+    let importer = import.clone();
+    let choose = Callback::from(move |event: Event| {
+        if let Some(file) = take_files(&event).into_iter().next() {
+            importer.import_file(file);
         }
     });
     // Returns a handler that checks the field's text, after replacing it with `example` if that is given.

@@ -7,7 +7,6 @@ use consistory_session::analysis::small_history::SmallHistory;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The properties of [`HistoryEditor`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct EditorProps {
     /// The history before the reader's changes.

@@ -6,7 +6,8 @@ use crate::browser::{files, focus};
 use crate::i18n;
 use crate::store::Store;
 use crate::ui::elements::button;
-use crate::ui::form::{Choice, choices, input_value, is_checked, label};
+use crate::ui::form::{Choice, input_value, is_checked, label, labelled_choices, switch_with};
+use crate::ui::hooks::state_setter;
 use consistory_scene::{Arg, Text, text};
 use consistory_session::SessionError;
 use consistory_session::analysis::figure::{self, Marks, SHOWN_MAX, interval};
@@ -30,13 +31,13 @@ const QUICK_OPERATIONS_MAX: usize = 200;
 
 thread_local! {
     /// The imported history, which is kept while the checker is closed. It is not part of the run, so links omit it.
-    static IMPORTED: RefCell<Option<Imported>> = const { RefCell::new(None) };
+    static IMPORTED: RefCell<Option<Rc<ParsedFile>>> = const { RefCell::new(None) };
     /// Incremented whenever a history is imported or closed, which cancels any parsing in progress.
     static GENERATION: Cell<u32> = const { Cell::new(0) };
 }
 
 /// A file and the user's options for parsing it.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 struct InputFile {
     name: String,
     bytes: Rc<[u8]>,
@@ -54,20 +55,15 @@ struct ParsedFile {
     is_checked: bool,
 }
 
-/// A shared [`ParsedFile`] that is compared by identity.
-#[derive(Clone)]
-struct Imported(Rc<ParsedFile>);
-
-impl PartialEq for Imported {
+impl PartialEq for ParsedFile {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
+        std::ptr::eq(self, other)
     }
 }
 
-/// The state of the imported history.
 #[derive(Clone)]
 pub(super) struct Import {
-    imported: UseStateHandle<Option<Imported>>,
+    imported: UseStateHandle<Option<Rc<ParsedFile>>>,
     /// The index of the first operation in view, once the user has left the conflict or moved the slider.
     first: UseStateHandle<Option<usize>>,
     /// The id of the model that the user has selected.
@@ -84,7 +80,7 @@ pub(super) fn use_import() -> Import {
         let import = import.clone();
         // Restart a check that was under way when the checker was last closed.
         move |()| {
-            if let Some(Imported(parsed)) = &*import.imported
+            if let Some(parsed) = &*import.imported
                 && parsed.read.is_ok()
                 && !parsed.is_checked
             {
@@ -98,7 +94,7 @@ pub(super) fn use_import() -> Import {
 impl Import {
     /// Renders the imported history, if there is one.
     pub(super) fn view(&self, store: &Store) -> Option<Html> {
-        let Imported(parsed) = (*self.imported).clone()?;
+        let parsed = (*self.imported).clone()?;
         let this = self.clone();
         let close = Callback::from(move |_: MouseEvent| {
             this.reset_view();
@@ -151,15 +147,11 @@ impl Import {
         let has_eventual = parsed.read.as_ref().is_ok_and(|read| read.uses_final_reads());
         html! {
             <div class="own-questions">
-                { label(store, "", "own-subject", "own.about") }
-                { choices(Some("own-subject".to_owned()), None, list, &parsed.input_file.subject, subject) }
+                { labelled_choices(store, ["own-subject", "own.about"], list, &parsed.input_file.subject, subject) }
                 { label(store, "", "own-initial", "own.initial") }
                 <input id="own-initial" class="input" value={parsed.input_file.initial.clone()} onchange={initial} />
                 if has_eventual {
-                    <label class="switch">
-                        <input id="own-final" type="checkbox" role="switch" {checked} {onchange} />
-                        <span>{ store.word("own.final") }</span>
-                    </label>
+                    { switch_with(store, Some("own-final"), "own.final", checked, onchange) }
                 }
             </div>
         }
@@ -212,11 +204,9 @@ impl Import {
         let shows_only_conflict = is_long && has_conflict && self.first.is_none();
         let in_view =
             if shows_only_conflict { marks.part_of(count) } else { figure::window(self.first.unwrap_or(0), count) };
-        let toggle = Callback::from({
-            let first = self.first.clone();
-            let middle = marks.first.or(marks.conflict.last().copied()).unwrap_or(0);
-            move |_: MouseEvent| first.set(shows_only_conflict.then(|| middle.saturating_sub(SHOWN_MAX / 2)))
-        });
+        let middle = marks.first.or(marks.conflict.last().copied()).unwrap_or(0);
+        let around_conflict = shows_only_conflict.then(|| middle.saturating_sub(SHOWN_MAX / 2));
+        let toggle = state_setter(&self.first, move |_| around_conflict);
         let on_choose = Callback::from({
             let this = self.clone();
             move |model| {
@@ -278,18 +268,16 @@ impl Import {
         }
     }
 
-    /// Imports pasted text.
     pub(super) fn import_text(&self, text: String) {
-        self.import_new(InputFile { bytes: text.into_bytes().into(), ..InputFile::named(String::new()) });
+        self.import_new(InputFile { bytes: text.into_bytes().into(), ..InputFile::default() });
     }
 
     /// Imports a file that the user chose or dropped.
     pub(super) fn import_file(&self, file: File) {
         let this = self.clone();
-        let input_file = InputFile::named(file.name());
+        let input_file = InputFile { name: file.name(), ..InputFile::default() };
         if let Err(problem) = check_size(files::size_of(&file)) {
-            this.show_error(input_file, problem);
-            return;
+            return this.show_error(input_file, problem);
         }
         spawn_local(async move {
             match files::read(&file).await {
@@ -340,9 +328,9 @@ impl Import {
 
     /// Checks one model at a time, yielding to the browser in between. The weaker models of a long history can take
     /// seconds, so a violation of the strongest is shown before they are checked.
-    async fn check(self, mut imported: Imported) {
-        let Ok(history) = imported.0.read.clone() else { return };
-        let input_file = imported.0.input_file.clone();
+    async fn check(self, mut imported: Rc<ParsedFile>) {
+        let Ok(history) = imported.read.clone() else { return };
+        let input_file = imported.input_file.clone();
         let show = |verdicts, is_checked| {
             let verdicts = Some(verdicts);
             let read = Ok(history.clone());
@@ -350,7 +338,7 @@ impl Import {
         };
         let mut checker = history.checker();
         while checker.step(&history.seen) {
-            if imported.0.verdicts.is_none()
+            if imported.verdicts.is_none()
                 && history.seen.operations.len() > QUICK_OPERATIONS_MAX
                 && let verdicts = checker.verdicts()
                 && !verdicts.weakest.is_empty()
@@ -365,8 +353,8 @@ impl Import {
         show(checker.verdicts(), true);
     }
 
-    fn store_result(&self, parsed: Option<ParsedFile>) -> Option<Imported> {
-        let imported = parsed.map(|parsed| Imported(Rc::new(parsed)));
+    fn store_result(&self, parsed: Option<ParsedFile>) -> Option<Rc<ParsedFile>> {
+        let imported = parsed.map(Rc::new);
         IMPORTED.set(imported.clone());
         self.imported.set(imported.clone());
         imported
@@ -376,12 +364,11 @@ impl Import {
 /// Parses a file in chunks, yielding to the browser in between. Returns `None` as soon as `is_current` returns `false`.
 async fn read(input_file: &InputFile, is_current: impl Fn() -> bool) -> Option<Result<ImportedHistory, SessionError>> {
     TimeoutFuture::new(0).await;
-    let mut reader =
-        match HistoryReader::new(input_file.bytes.to_vec(), &input_file.name, &input_file.subject, &input_file.initial)
-        {
-            Ok(reader) => reader.with_final_reads(input_file.has_final_reads),
-            Err(problem) => return Some(Err(problem)),
-        };
+    let InputFile { name, bytes, subject, initial, has_final_reads } = input_file;
+    let mut reader = match HistoryReader::new(bytes.to_vec(), name, subject, initial) {
+        Ok(reader) => reader.with_final_reads(*has_final_reads),
+        Err(problem) => return Some(Err(problem)),
+    };
     loop {
         TimeoutFuture::new(0).await;
         if !is_current() {
@@ -392,12 +379,6 @@ async fn read(input_file: &InputFile, is_current: impl Fn() -> bool) -> Option<R
             Ok(false) => return Some(reader.finish()),
             Err(problem) => return Some(Err(problem)),
         }
-    }
-}
-
-impl InputFile {
-    fn named(name: String) -> Self {
-        Self { name, bytes: [].into(), subject: String::new(), initial: String::new(), has_final_reads: false }
     }
 }
 

@@ -1,32 +1,28 @@
 //! The client history: each client's operations on a common time axis, and the consistency models that they satisfy.
 
-mod atlas;
 mod checker;
 mod editor;
 mod import;
-mod verdicts;
+pub(crate) mod verdicts;
 
-pub(crate) use atlas::Atlas;
 pub(crate) use checker::Checker;
 pub(crate) use editor::HistoryEditor;
 
 use crate::browser::url;
 use crate::store::action::Action;
 use crate::store::{Dialog, Store, ViewChange};
-use crate::ui::elements::{button, empty, row_button};
+use crate::ui::elements::{dialog_button, empty, row_button, scrolling_table};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::{ProcessId, StepId};
 use consistory_scene::{OperationState, text};
 use consistory_session::analysis::cap::CapOutcome;
 use consistory_session::analysis::figure::{self, Marks, interval, state};
 use consistory_session::analysis::imported::FaultInterval;
+use consistory_session::analysis::models::{Model, map};
 use consistory_session::analysis::small_history::SmallHistory;
-use consistory_session::analysis::verdicts::{Verdicts, check_history};
 use consistory_session::export::Wording;
 use consistory_session::views::history::{ClientHistory, FaultKind, FaultSpan, ObservedOperation};
 use consistory_session::{Selection, Topics};
-use gloo::timers::callback::Timeout;
-use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -75,13 +71,6 @@ fn bars(store: &Store, history: &Rc<ClientHistory>, marks: &Marks) -> Html {
     html! { <div {onclick}>{ Html::from_html_unchecked(markup.into()) }</div> }
 }
 
-/// A client history and the checker's verdicts on it.
-#[derive(Clone, PartialEq)]
-struct CheckedHistory {
-    client_history: Rc<ClientHistory>,
-    verdicts: Rc<Verdicts>,
-}
-
 fn table(store: &Store, client_history: &ClientHistory, marks: &Marks) -> Html {
     let newest = client_history.operations.len().saturating_sub(MAX_ROWS);
     let rows = client_history.operations.iter().enumerate().rev();
@@ -92,23 +81,10 @@ fn table(store: &Store, client_history: &ClientHistory, marks: &Marks) -> Html {
 
 /// Renders the table of operations around `rows`.
 fn operations_table(store: &Store, rows: Html) -> Html {
-    html! {
-        <div class="scroll-x" tabindex="0" role="region" aria-label={store.word("history.caption")}>
-            <table class="history">
-                <thead>
-                    <tr>
-                        for heading in ["history.client", "history.operation", "history.time", "history.state"] {
-                            <th key={heading} scope="col">{ store.word(heading) }</th>
-                        }
-                    </tr>
-                </thead>
-                <tbody>{ rows }</tbody>
-            </table>
-        </div>
-    }
+    let headings = ["history.client", "history.operation", "history.time", "history.state"].map(|key| store.word(key));
+    scrolling_table(store, "history", "history.caption", headings.into(), html! { <tbody>{ rows }</tbody> })
 }
 
-/// Renders the cells of an operation's row.
 fn cells(store: &Store, client: String, label: Html, time: String, operation_state: OperationState) -> Html {
     let (class_name, symbol, name) = state(operation_state);
     html! {
@@ -127,7 +103,7 @@ fn representative_step(operation: &ObservedOperation) -> StepId {
 }
 
 fn row(store: &Store, position: usize, operation: &ObservedOperation, marks: &Marks) -> Html {
-    let label = html! { { store.text(&operation.label) } };
+    let label = store.text(&operation.label).into();
     let step = representative_step(operation);
     let go = store.action(Action::Show(step));
     let point = |to| store.action(ViewChange::Point(to));
@@ -143,43 +119,18 @@ fn row(store: &Store, position: usize, operation: &ObservedOperation, marks: &Ma
     }
 }
 
-/// Returns the verdicts on the history once they are known. The check runs in a task of its own, so that no frame
-/// waits.
-#[hook]
-fn use_verdicts(client_history: Rc<ClientHistory>) -> Option<Rc<Verdicts>> {
-    let checked = use_state(|| None::<CheckedHistory>);
-    let is_checking = use_ref(|| Cell::new(false));
-    // Pending operations are not part of `history`, so they do not invalidate the verdicts.
-    let current = checked.as_ref().filter(|checked| checked.client_history.history == client_history.history);
-    let verdicts = current.map(|checked| checked.verdicts.clone());
-    let needs_check = verdicts.is_none() && !client_history.operations.is_empty();
-    use_effect(move || {
-        if !needs_check || is_checking.replace(true) {
-            return;
-        }
-        let check = move || {
-            let verdicts = Rc::new(check_history(&client_history));
-            is_checking.set(false);
-            checked.set(Some(CheckedHistory { client_history, verdicts }));
-        };
-        Timeout::new(0, check).forget();
-    });
-    verdicts
-}
-
 /// The clients' history with its verdicts.
 #[component]
 pub(crate) fn History() -> Html {
     let store = &use_store(Watch::topics(Topics::FEED).and_view());
     let chosen = use_state_eq(|| None::<String>);
     let history = Rc::new(history_of(store));
-    let verdicts = use_verdicts(history.clone());
-    let open = |key, dialog| button(store, "button button-small", key, store.action(ViewChange::Open(dialog)));
+    let verdicts = verdicts::use_verdicts(vec![history.clone()], 1).remove(0);
     let tools = html! {
         <div class="actions">
             { edit_link(store, &history, &|id| store.process_name(id)) }
-            { open("atlas.title", Dialog::Atlas) }
-            { open("own.title", Dialog::Checker) }
+            { dialog_button(store, "button button-small", "atlas.title", Dialog::Atlas) }
+            { dialog_button(store, "button button-small", "own.title", Dialog::Checker) }
         </div>
     };
     if history.operations.is_empty() {
@@ -229,4 +180,12 @@ fn history_of(store: &Store) -> ClientHistory {
     store.read(|session| {
         ClientHistory::from_events(session.operation_events(), session.object(), &session.fault_events())
     })
+}
+
+/// The map of consistency models, in which each model links to the question about it.
+#[component]
+pub(crate) fn Atlas() -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let href = |model: Model| url::question(model.id(), store.language());
+    html! { <div>{ Html::from_html_unchecked(map(&href, &|text| store.text(text)).into()) }</div> }
 }

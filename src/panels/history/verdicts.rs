@@ -1,10 +1,62 @@
 //! The verdict for each consistency model, strongest first. Clicking one marks its operations in the figure.
 
+/// A client history and the checker's verdicts on it.
+#[derive(Clone, PartialEq)]
+pub(crate) struct CheckedHistory {
+    pub(crate) history: Rc<ClientHistory>,
+    pub(crate) verdicts: Rc<Verdicts>,
+}
+
+impl CheckedHistory {
+    pub(crate) fn of(history: Rc<ClientHistory>) -> Self {
+        Self { verdicts: Rc::new(check_history(&history)), history }
+    }
+}
+
+/// Returns the verdicts on each history once they are known, and caches those on the last `cache_size` histories. Each
+/// check runs in a task of its own, so that no frame waits.
+#[hook]
+pub(crate) fn use_verdicts(histories: Vec<Rc<ClientHistory>>, cache_size: usize) -> Vec<Option<Rc<Verdicts>>> {
+    let cache = use_state(Vec::<CheckedHistory>::new);
+    let is_checking = use_ref(|| Cell::new(false));
+    // Pending operations are not part of `history`, so they do not invalidate the verdicts.
+    let cached = |wanted: &ClientHistory| cache.iter().find(|checked| checked.history.history == wanted.history);
+    let verdicts: Vec<_> = histories.iter().map(|history| Some(cached(history)?.verdicts.clone())).collect();
+    let needs_check = |history: &Rc<ClientHistory>| !history.operations.is_empty() && cached(history).is_none();
+    let unchecked = histories.into_iter().find(needs_check);
+    use_effect(move || {
+        let Some(history) = unchecked else { return };
+        if is_checking.replace(true) {
+            return;
+        }
+        let check = move || {
+            let kept = &cache[cache.len().saturating_sub(cache_size - 1)..];
+            let updated = [kept, &[CheckedHistory::of(history)]].concat();
+            is_checking.set(false);
+            cache.set(updated);
+        };
+        Timeout::new(0, check).forget();
+    });
+    verdicts
+}
+
+/// Joins the names of models or properties with the language's separator.
+pub(crate) fn join_names(store: &Store, names: &[Text]) -> String {
+    if names.is_empty() {
+        return store.word("compare.none");
+    }
+    let names: Vec<String> = names.iter().map(|name| store.text(name)).collect();
+    names.join(&store.word("verdict.and"))
+}
+
 use crate::store::Store;
 use consistory_scene::Text;
 use consistory_session::analysis::figure;
-use consistory_session::analysis::verdicts::ModelVerdict;
+use consistory_session::analysis::verdicts::{ModelVerdict, Verdicts, check_history};
 use consistory_session::views::history::ClientHistory;
+use gloo::timers::callback::Timeout;
+use std::cell::Cell;
+use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -13,7 +65,6 @@ pub(super) fn clicked(event: &MouseEvent, attribute: &str) -> Option<String> {
     event.target_dyn_into::<Element>()?.closest(&format!("[{attribute}]")).ok()??.get_attribute(attribute)
 }
 
-/// The properties of [`VerdictList`].
 #[derive(PartialEq, Properties)]
 struct ListProps {
     markup: AttrValue,

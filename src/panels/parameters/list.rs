@@ -1,6 +1,6 @@
 //! The fields of the parameters whose value is a list, in which a user enters an exercise.
 
-use super::restart::restart;
+use super::restart;
 use crate::ui::form::input_value;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_session::{ListInfo, SessionError, Topics};
@@ -29,10 +29,7 @@ fn ListRow(ListRowProps { list }: &ListRowProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
     let typed = use_memo(list.clone(), |list| RefCell::new(list.entries.join(", ")));
     let problem = use_state_eq(|| None::<SessionError>);
-    use_effect_with(list.clone(), {
-        let problem = problem.setter();
-        move |_| problem.set(None)
-    });
+    use_effect_with((list.clone(), problem.setter()), |(_, problem)| problem.set(None));
     // Store every keystroke, so that an unrelated render does not discard partial input.
     let oninput = {
         let typed = typed.clone();

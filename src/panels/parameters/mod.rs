@@ -1,10 +1,10 @@
 //! The parameters panel: an input for each of the run's parameters, with its unit and any validation error.
 
 mod list;
-mod restart;
 mod value;
 
 use crate::store::Store;
+use crate::store::replay::Trigger;
 use crate::ui::elements::{button, empty};
 use crate::ui::form::input_value;
 use crate::ui::hooks::{Watch, use_store};
@@ -13,7 +13,6 @@ use consistory_session::scenario::SettingNotice;
 use consistory_session::scenario::spelling::standard_setting;
 use consistory_session::{Choice, Command, EditCommand, ParameterInfo, ParameterType, SessionError, Topics};
 use list::Lists;
-use restart::{restart, restart_empty};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -93,6 +92,12 @@ struct Row {
 }
 
 impl Row {
+    /// Returns an event callback that calls `handle` with this row.
+    fn on<E>(self: &Rc<Self>, handle: impl Fn(&Self, E) + 'static) -> Callback<E> {
+        let row = self.clone();
+        Callback::from(move |event| handle(&row, event))
+    }
+
     fn store_input(&self, position: usize, event: &Event) {
         if let Some(text) = self.texts.borrow_mut().get_mut(position) {
             *text = input_value(event);
@@ -117,18 +122,12 @@ fn fields(store: &Store, row: &Rc<Row>, id: &str, label: &str, described: Option
     let (min, max) = value::limits(kind).unzip();
     let field = |position: usize, text: String| {
         // Store every keystroke, so that an unrelated render does not discard partial input.
-        let oninput = {
-            let row = row.clone();
-            Callback::from(move |event: InputEvent| row.store_input(position, &event))
-        };
-        let onchange = {
-            let row = row.clone();
-            Callback::from(move |event: Event| {
-                row.store_input(position, &event);
-                let value = value::value(&row.parameter.kind, &row.texts.borrow());
-                row.submit(value);
-            })
-        };
+        let oninput = row.on(move |row, event: InputEvent| row.store_input(position, &event));
+        let onchange = row.on(move |row, event: Event| {
+            row.store_input(position, &event);
+            let value = value::value(&row.parameter.kind, &row.texts.borrow());
+            row.submit(value);
+        });
         html! {
             <>
                 if position > 0 {
@@ -168,14 +167,10 @@ fn fields(store: &Store, row: &Rc<Row>, id: &str, label: &str, described: Option
 /// Renders the selector of a parameter whose values have names.
 fn selector(store: &Store, row: &Rc<Row>, id: &str, choices: &'static [Choice], described: Option<&str>) -> Html {
     let chosen = row.texts.borrow().first().cloned().unwrap_or_default();
-    let onchange = {
-        let row = row.clone();
-        Callback::from(move |event: Event| {
-            row.store_input(0, &event);
-            let value = row.texts.borrow().concat();
-            row.submit(value);
-        })
-    };
+    let onchange = row.on(|row, event: Event| {
+        row.store_input(0, &event);
+        row.submit(input_value(&event));
+    });
     html! {
         <select
             id={format!("{id}-0")}
@@ -208,10 +203,7 @@ fn ParameterRow(ParameterRowProps { list, parameter, effect, on_set }: &Paramete
     // The input and its problem are discarded when the parameter changes. The elements stay, and so does the focus.
     let texts = use_memo(parameter.clone(), |parameter| RefCell::new(value::fields(&parameter.kind, &parameter.value)));
     let problem = use_state_eq(|| None);
-    use_effect_with(parameter.clone(), {
-        let problem = problem.setter();
-        move |_| problem.set(None)
-    });
+    use_effect_with((parameter.clone(), problem.setter()), |(_, problem)| problem.set(None));
 
     let row = &Rc::new(Row { parameter: parameter.clone(), on_set: on_set.clone(), texts, problem });
     let ParameterInfo { name, label, .. } = &row.parameter;
@@ -221,18 +213,16 @@ fn ParameterRow(ParameterRowProps { list, parameter, effect, on_set }: &Paramete
     let error = row.problem.as_ref().map(|problem| store.text(&problem.text));
     let hint = effect.as_ref().map(|effect| store.text(effect)).or_else(|| hint(store, &row.parameter));
     let described = (error.is_some() || hint.is_some()).then_some(note_id.as_str());
-    let seed_button = (*name == SEED).then(|| {
-        let row = row.clone();
-        let onclick = Callback::from(move |_| row.submit(random_seed()));
-        button(store, "button button-small", "dials.new-seed", onclick)
-    });
+    let new_seed = row.on(|row, _| row.submit(random_seed()));
+    let seed_button = (*name == SEED).then(|| button(store, "button button-small", "dials.new-seed", new_seed));
     // This button makes a value that was set during the run apply to all of it.
     let is_changed =
         row.parameter.value != row.parameter.at_start && store.read(|session| session.as_contest().is_none());
     let restart_button = is_changed.then(|| {
-        let row = row.clone();
         let fixed = ParameterInfo { live: false, ..row.parameter.clone() };
-        let onclick = Callback::from(move |_| row.problem.set(row.on_set.emit((fixed.clone(), fixed.value.clone()))));
+        let onclick = row.on(move |row, _: MouseEvent| {
+            row.problem.set(row.on_set.emit((fixed.clone(), fixed.value.clone())));
+        });
         let caption = store.word("rules.from-start");
         let name = [caption.as_str(), &label].join(": ");
         html! {
@@ -271,7 +261,6 @@ pub(crate) fn parameter_rows(
     parameters.into_iter().map(row).collect()
 }
 
-/// The properties of [`ParameterList`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct ParameterListProps {
     /// The prefix of the fields' ids.
@@ -324,4 +313,23 @@ pub(crate) fn Parameters() -> Html {
             }
         </div>
     }
+}
+
+/// Replays the run's actions with `name` set to `value` from the start.
+fn restart(store: &Store, name: &str, value: &str) -> Result<(), SessionError> {
+    store.try_replay(&store.choose_setting(name, value), Trigger::Control)
+}
+
+/// Starts a run with the current one's initial parameters and rules, but none of its actions.
+fn restart_empty(store: &Store) -> Result<(), SessionError> {
+    let text = store.read(|session| session.scenario_text());
+    let header: String = text.split_inclusive('\n').filter(|line| is_header(line)).collect();
+    // Start a run from this shortened scenario. An error is reported without its line and column, because the user has
+    // never seen the scenario's text.
+    store.try_variant(&header).map_err(|problem| SessionError::new(problem.text))
+}
+
+/// Returns whether a line of a scenario names the protocol, sets parameters, or switches off a rule (`mutant`).
+fn is_header(line: &str) -> bool {
+    line.split_whitespace().next().is_some_and(|word| ["protocol", "set", "mutant"].contains(&word))
 }

@@ -3,7 +3,6 @@
 mod field;
 mod submit;
 
-use crate::browser::stylesheets;
 use crate::cluster::EditorBoxes;
 use crate::store::Panel;
 use crate::ui::elements::{style_of, symbol_button, text_button};
@@ -11,7 +10,7 @@ use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::shape;
 use consistory_kernel::ProcessId;
 use consistory_scene::{Rect, text};
-use consistory_session::{Topics, register_words};
+use consistory_session::Topics;
 use field::{Field, Status};
 use std::sync::Once;
 pub(crate) use submit::submit;
@@ -34,11 +33,7 @@ const RUN_ICON: &str = "M13 3v6H3M6 6 3 9l3 3";
 #[component]
 pub(crate) fn Prompts() -> Html {
     static INSTALL: Once = Once::new();
-    INSTALL.call_once(|| {
-        register_words(consistory_sql::WORDS);
-        // Fails only in browsers that are too old to start the page.
-        let _ = stylesheets::adopt(include_str!("../../../styles/prompts.css"));
-    });
+    crate::ui::install(&INSTALL, &[consistory_sql::WORDS], include_str!("../../../styles/prompts.css"));
     let EditorBoxes(boxes) = use_context().expect("the cluster view provides the boxes of its editors");
     // The prompts stand side by side in a row. `row` is the bounding box of all prompts.
     let row = boxes.iter().map(|(_, rect)| *rect).reduce(Rect::union).unwrap_or_default();
@@ -65,10 +60,8 @@ fn Prompt(&PromptProps { client, rect, row, opens_script }: &PromptProps) -> Htm
     let store = &use_store(Watch::topics(Topics::PARAMETERS));
     let redraw = use_force_update();
     let field = use_memo(store.clone(), |store| Field::new(store.clone(), client, redraw));
-    use_effect_with((), {
-        let field = field.clone();
-        move |()| field.restore_input()
-    });
+    let restored = field.clone();
+    use_effect_with((), move |()| restored.restore_input());
     let client_text = |key| store.text(&text!(key, client));
     let text = field.text();
     let line_count = text.split('\n').count().min(LINES_MAX);

@@ -9,9 +9,9 @@ use crate::store::Store;
 use crate::store::replay::Trigger;
 use crate::ui::elements::{button, subtitle};
 use crate::ui::form::is_checked;
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, state_setter, use_store};
 use consistory_protocols::words::RULES;
-use consistory_scene::{Arg, Text};
+use consistory_scene::text;
 use consistory_session::what_if::Changes;
 use consistory_session::{EditCommand, Rule, RuleState, Topics, register_words};
 use yew::prelude::*;
@@ -25,9 +25,8 @@ pub(crate) fn Rules() -> Html {
     let rules = store.read(|session| session.rules());
     let has_rules_off = rules.iter().any(|rule| rule.now == RuleState::Off);
     let scope = use_state_eq(|| Scope::WholeRun);
-    let setter = scope.setter();
     let on_scope =
-        Callback::from(move |event| setter.set(if is_checked(&event) { Scope::FromCursor } else { Scope::WholeRun }));
+        state_setter(&scope, |event: Event| if is_checked(&event) { Scope::FromCursor } else { Scope::WholeRun });
     html! {
         <section class="rules" aria-label={store.word("rules.title")}>
             <p class="note">{ store.word("rules.intro") }</p>
@@ -55,7 +54,7 @@ fn rule_row(store: &Store, rule: &Rule, turn: &Turn, scope: Scope) -> Html {
     let label_id = format!("rule-{mutant}");
     let note_id = format!("rule-{mutant}-note");
     let on_restart = store.callback(move |store, _: MouseEvent| restart_with_rule(store, mutant, state));
-    let needed_for = rule.breaks.as_ref().map(|property| about(store, "rules.breaks", "property", property));
+    let needed_for = rule.breaks.clone().map(|property| store.text(&text!("rules.breaks", property)));
     html! {
         <li key={mutant}>
             <div class="rule" role="group" aria-labelledby={label_id.clone()}>
@@ -111,11 +110,7 @@ pub(super) fn on_switch(store: &Store, rule: &Rule, scope: Scope) -> Callback<Ev
 
 /// Describes what the protocol does without a rule.
 pub(super) fn effect_of(store: &Store, rule: &Rule) -> String {
-    about(store, "rules.without", "effect", &rule.says)
-}
-
-fn about(store: &Store, key: &'static str, name: &'static str, text: &Text) -> String {
-    store.text(&Text::key(key).with(name, Arg::Text(Box::new(text.clone()))))
+    store.text(&text!("rules.without", effect = rule.says.clone()))
 }
 
 /// Replays the run with a rule enabled or disabled.

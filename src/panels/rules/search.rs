@@ -58,12 +58,8 @@ pub(in crate::panels) fn Search(props: &SearchProps) -> Html {
             previous.show(false, None);
         }
         if !is_running {
-            let attempt = Rc::new(Attempt {
-                store: store.clone(),
-                run: store.run_id(),
-                report: report.clone(),
-                job: OnceCell::new(),
-            });
+            let run = store.run_id();
+            let attempt = Rc::new(Attempt { store: store.clone(), run, report: report.clone(), job: OnceCell::new() });
             attempt.show(true, None);
             spawn_local(start(store.clone(), Rc::downgrade(&attempt), store.read(|session| work(session, mutant))));
             turn.0.replace(Some(attempt));
@@ -88,10 +84,8 @@ pub(in crate::panels) fn Search(props: &SearchProps) -> Html {
 fn work(session: &dyn Session, mutant: Option<&'static str>) -> Work {
     let disabled =
         || session.rules().iter().filter(|rule| rule.now == RuleState::Off).map(|rule| rule.id.into()).collect();
-    Work::Counterexample {
-        protocol: session.protocol().into(),
-        mutants: mutant.map_or_else(disabled, |id| vec![id.into()]),
-    }
+    let mutants = mutant.map_or_else(disabled, |id| vec![id.into()]);
+    Work::Counterexample { protocol: session.protocol().into(), mutants }
 }
 
 /// A search that the user has asked for.

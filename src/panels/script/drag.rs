@@ -8,7 +8,6 @@ use yew::prelude::*;
 /// The distance from the edge of the list within which a drag scrolls it, and the most that one move scrolls, in pixels.
 const SCROLL_MARGIN: f64 = 40.0;
 
-/// A drag in progress.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct Drag {
     /// The index of the statement.
@@ -62,13 +61,8 @@ impl Dragging {
         Callback::from(move |event: PointerEvent| {
             let (Some(list), Some(grip)) = (list.cast::<Element>(), event.target_dyn_into::<Element>()) else { return };
             if event.button() == 0 && grip.set_pointer_capture(event.pointer_id()).is_ok() {
-                state.set(Some(Drag {
-                    from,
-                    before: from,
-                    session,
-                    start: position(&list, &event),
-                    offset: (0.0, 0.0),
-                }));
+                let start = position(&list, &event);
+                state.set(Some(Drag { from, before: from, session, start, offset: (0.0, 0.0) }));
             }
         })
     }
@@ -93,11 +87,6 @@ impl Dragging {
                 editor.focus(super::statements::grip_id(drag.to()));
             }
         })
-    }
-
-    pub(super) fn on_cancel(&self) -> Callback<PointerEvent> {
-        let state = self.state.clone();
-        Callback::from(move |_| state.set(None))
     }
 }
 

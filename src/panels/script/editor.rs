@@ -61,12 +61,10 @@ fn apply(store: &Store, worksheet: &Worksheet, level: Option<&str>, previous: Pr
     }
 }
 
-/// Returns the settings of the run.
 pub(super) fn overrides(store: &Store) -> Overrides {
     store.read(|session| settings::overrides(session, settings::engine_of(session), None))
 }
 
-/// Returns the worksheet of the run.
 pub(super) fn worksheet_of(store: &Store) -> Worksheet {
     store.read_run(Worksheet::of_run).unwrap_or_else(|| Worksheet::new(Engine::Postgres))
 }
@@ -193,7 +191,6 @@ impl Editor {
         result.is_ok()
     }
 
-    /// Replaces the worksheet with another.
     pub(super) fn replace(&self, worksheet: &Worksheet) {
         self.run_typed();
         replace(&self.store, worksheet);

@@ -10,11 +10,11 @@ mod statements;
 mod toolbar;
 mod unassigned;
 
-use crate::browser::stylesheets;
+use crate::cluster::Shared;
 use crate::ui::elements::{button, tone_class};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, state_setter, use_store};
 use consistory_scene::Tone;
-use consistory_session::{Direction, Topics, register_words};
+use consistory_session::{Direction, Topics};
 use consistory_sql::Engine;
 use consistory_sql::document::{Document, Place};
 use consistory_sql::editor::{ScriptOutcome, Worksheet, has_several_sessions};
@@ -36,7 +36,6 @@ const BODY_ID: &str = "script-body";
 /// How long after a run its offers are computed, in milliseconds. They must not delay its painting.
 const OFFERS_DELAY_MS: u32 = 200;
 
-/// What the editor shows.
 struct Shown {
     editor: Rc<Editor>,
     /// The worksheet, with any text that has not run yet.
@@ -70,15 +69,10 @@ fn session_tone(session: u8) -> &'static str {
     tone_class(Tone::epoch(session.into()))
 }
 
-/// The content of the panel.
 #[component]
 pub(crate) fn ScriptEditor() -> Html {
     static INSTALL: Once = Once::new();
-    INSTALL.call_once(|| {
-        register_words(consistory_sql::WORDS);
-        // Fails only in browsers that are too old to start the page.
-        let _ = stylesheets::adopt(include_str!("../../../styles/script.css"));
-    });
+    crate::ui::install(&INSTALL, &[consistory_sql::WORDS], include_str!("../../../styles/script.css"));
     // Every change to a run notifies this topic, but playback does not.
     let store = &use_store(Watch::topics(Topics::PARAMETERS));
     // The panel stays mounted when another protocol is opened.
@@ -104,13 +98,8 @@ fn Content() -> Html {
     });
     let (worksheet, outcome, is_in_figure) = (*stored).clone();
     let offers = use_offers(&editor, &outcome);
-    let shown = &Shown {
-        worksheet: editor.typed().unwrap_or(worksheet),
-        editor: editor.clone(),
-        outcome,
-        is_in_figure,
-        offers,
-    };
+    let worksheet = editor.typed().unwrap_or(worksheet);
+    let shown = &Shown { editor: editor.clone(), worksheet, outcome, is_in_figure, offers };
     let document = &shown.worksheet.document;
     let is_sorting = !document.unassigned.is_empty();
     let dragging = Dragging { state: use_state_eq(|| None), list: use_node_ref() };
@@ -123,21 +112,17 @@ fn Content() -> Html {
     let add_column =
         (columns < Document::SESSIONS_MAX).then(|| Callback::from(move |_| wanted_columns.set(columns + 1)));
     let root = use_page_layout(shown);
-    use_effect_with(is_sorting, {
-        let editor = editor.clone();
-        move |is_sorting| {
-            if *is_sorting {
-                editor.focus(unassigned::row_id(0));
-            }
+    use_effect_with((editor.clone(), is_sorting), |(editor, is_sorting)| {
+        if *is_sorting {
+            editor.focus(unassigned::row_id(0));
         }
     });
     use_scrolling(shown, &dragging.list);
-    use_effect({
-        let editor = editor.clone();
-        move || editor.move_focus()
-    });
+    let rendered = editor.clone();
+    use_effect(move || rendered.move_focus());
     let paste = store.word("sql.editor.paste");
     let script = shown.outcome.script.as_ref().ok().filter(|_| !document.lines.is_empty());
+    let search = state_setter(&searched, move |_| version);
     html! {
         <div ref={root} class="script" onkeydown={editor.on(|editor, event| undo_on_key(editor, &event))}>
             { unassigned::list(shown, &pointed) }
@@ -153,15 +138,12 @@ fn Content() -> Html {
                     { results::notes(shown) }
                     <div class="script-actions">
                         if script.is_some() {
-                            { button(store, "button script-search", "sql.orders.title", Callback::from({
-                                let searched = searched.clone();
-                                move |_| searched.set(version)
-                            })) }
+                            { button(store, "button script-search", "sql.orders.title", search) }
                         }
                         { toolbar::draft_buttons(shown) }
                     </div>
                     if let Some(script) = script.filter(|_| *searched == version) {
-                        <AllOrders script={orders::SharedScript(script.clone())} overrides={editor::overrides(store)} />
+                        <AllOrders script={Shared(script.clone())} overrides={editor::overrides(store)} />
                     }
                 </div>
             </div>

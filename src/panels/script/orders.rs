@@ -3,8 +3,10 @@
 //!
 //! Each row is an isolation level. Each column is a [`Trouble`], which is one way in which an order can go wrong.
 
+use crate::cluster::Shared;
 use crate::store::Store;
 use crate::store::script::UndoStep;
+use crate::ui::elements::table_head;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::text;
 use consistory_session::words::args::nested;
@@ -21,19 +23,9 @@ use yew::prelude::*;
 /// The approximate number of statements that the search executes before it yields to the browser.
 const STATEMENTS_PER_TASK: usize = 300;
 
-/// A script that is compared by pointer, which is cheap enough for a component's properties.
-#[derive(Clone)]
-pub(super) struct SharedScript(pub(super) Rc<Script>);
-
-impl PartialEq for SharedScript {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
-
 #[derive(PartialEq, Properties)]
 pub(super) struct AllOrdersProps {
-    pub(super) script: SharedScript,
+    pub(super) script: Shared<Script>,
     pub(super) overrides: Overrides,
 }
 
@@ -42,8 +34,8 @@ type Search = Rc<RefCell<Result<Orders, SessionError>>>;
 #[component]
 pub(super) fn AllOrders(props: &AllOrdersProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let search: Search =
-        use_memo(props.script.clone(), |SharedScript(script)| RefCell::new(Orders::new(script, &props.overrides)));
+    let Shared(script) = &props.script;
+    let search: Search = use_memo(Shared(script.clone()), |_| RefCell::new(Orders::new(script, &props.overrides)));
     let redraw = use_force_update();
     let node = use_node_ref();
     use_effect_with(node.clone(), |node| {
@@ -84,18 +76,12 @@ fn continue_search(search: &Search) {
 
 fn table(store: &Store, orders: &Orders, search: &Search) -> Html {
     let caption = if orders.is_done() { "sql.orders.done" } else { "sql.orders.running" };
+    let troubles = Trouble::ALL.map(|trouble| store.text(&trouble_name(trouble)));
     html! {
         <>
             <p role="status">{ store.text(&text!(caption, count = orders.total())) }</p>
             <table aria-busy={(!orders.is_done()).then_some("true")}>
-                <thead>
-                    <tr>
-                        <th scope="col">{ store.word("sql.orders.level") }</th>
-                        for trouble in Trouble::ALL {
-                            <th scope="col">{ store.text(&trouble_name(trouble)) }</th>
-                        }
-                    </tr>
-                </thead>
+                { table_head([store.word("sql.orders.level")].into_iter().chain(troubles).collect()) }
                 <tbody>
                     for (level, result) in orders.results().iter().enumerate() {
                         <tr>

@@ -68,7 +68,6 @@ pub(super) fn fault(shown: &Shown, place: &Place) -> Option<Html> {
     Some(html! { <p id={ERROR_ID} class="script-note tone-bad">{ shown.editor.store.problem_text(&error) }</p> })
 }
 
-/// Renders the responses to a statement.
 pub(super) fn responses(store: &Store, line: &LineOutcome) -> Html {
     let response = |(response, after): &(Response, Option<usize>)| {
         let tone = match response {

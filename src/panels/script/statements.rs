@@ -7,6 +7,7 @@ use super::{ERROR_ID, Shown, results, session_name, session_tone};
 use crate::i18n::count;
 use crate::ui::elements::symbol_button;
 use crate::ui::form::{choices, input_value};
+use crate::ui::hooks::state_setter;
 use crate::ui::icons::shape;
 use consistory_scene::text;
 use consistory_session::words::args::plain;
@@ -60,7 +61,7 @@ pub(super) fn grid(shown: &Shown, dragging: &Dragging, columns: u8, add_column: 
                 aria-label={store.word("sql.editor.statements")}
                 onpointermove={dragging.on_move()}
                 onpointerup={dragging.on_release(editor)}
-                onpointercancel={dragging.on_cancel()}
+                onpointercancel={state_setter(&dragging.state, |_: PointerEvent| None)}
             >
                 for (index, line) in worksheet.document.lines.iter().enumerate() {
                     { Row { shown, index, line, session: line.session.unwrap_or(1) }.render(dragging, columns) }
@@ -71,7 +72,6 @@ pub(super) fn grid(shown: &Shown, dragging: &Dragging, columns: u8, add_column: 
     }
 }
 
-/// One statement.
 struct Row<'a> {
     shown: &'a Shown,
     index: usize,

@@ -1,7 +1,7 @@
 //! The controls for the whole script: its engine and level, Undo, and its draft.
 
 use super::{Shown, editor};
-use crate::ui::elements::{aria_bool, button};
+use crate::ui::elements::{button, toggle_button};
 use crate::ui::form::{choices, input_value};
 use consistory_scene::Text;
 use consistory_session::Direction;
@@ -16,11 +16,7 @@ pub(super) fn toolbar(shown: &Shown) -> Html {
     let store = &editor.store;
     let engine = |engine: Engine| {
         let onclick = editor.on(move |editor, _| editor.choose_engine(engine));
-        html! {
-            <button type="button" aria-pressed={aria_bool(engine == worksheet.engine)} {onclick}>
-                { store.text(&settings::name_of(engine)) }
-            </button>
-        }
+        toggle_button("", store.text(&settings::name_of(engine)), engine == worksheet.engine, onclick)
     };
     html! {
         <div class="script-toolbar">
@@ -39,13 +35,8 @@ fn level(Shown { editor, .. }: &Shown) -> Option<Html> {
         editor.store.keep_level();
         editor.run(Some(&input_value(&event)));
     });
-    Some(choices(
-        Some("script-level".to_owned()),
-        Some(store.text(&level.label)),
-        levels.collect(),
-        &level.value,
-        onchange,
-    ))
+    let name = store.text(&level.label);
+    Some(choices(Some("script-level".to_owned()), Some(name), levels.collect(), &level.value, onchange))
 }
 
 /// Renders Undo or Redo. It stays focusable when there is nothing to undo or redo.

@@ -4,6 +4,7 @@ use super::editor::Editor;
 use super::{Shown, session_name, session_tone};
 use crate::i18n::count;
 use crate::ui::elements::button;
+use crate::ui::hooks::state_setter;
 use consistory_scene::text;
 use consistory_sql::document::{Document, Line};
 use consistory_sql::editor::Target;
@@ -30,10 +31,7 @@ pub(super) fn list(shown: &Shown, pointed: &UseStateHandle<Option<RangeInclusive
             move |editor, event| press(editor, &event, run.clone())
         });
         let is_pointed = pointed.as_ref().is_some_and(|pointed| pointed.contains(&index));
-        let point = |run: Option<RangeInclusive<usize>>| {
-            let pointed = pointed.clone();
-            Callback::from(move |_| pointed.set(run.clone()))
-        };
+        let point = |run: Option<RangeInclusive<usize>>| state_setter(pointed, move |_: PointerEvent| run.clone());
         let down_to_here = store.text(&text!("sql.editor.down_to_here", count = count(size)));
         html! {
             <li key={index} id={row_id(index)} class={classes!(is_pointed.then_some("script-pointed"))} tabindex="0" {onkeydown}>
@@ -84,17 +82,13 @@ fn targets(Shown { editor, .. }: &Shown, line: &Line, indices: &RangeInclusive<u
         let onclick = editor.on(move |editor, _| place(editor, indices.clone(), target));
         html! { <button type="button" class={classes!("button", "button-small", class)} tabindex="-1" {onclick}>{ label }</button> }
     };
+    let session_target = |session| {
+        let own = (line.session == Some(session)).then_some("script-own");
+        target(classes!("script-session", session_tone(session), own), session_name(session), Target::Session(session))
+    };
     html! {
         <>
-            for session in 1..=Document::SESSIONS_MAX {
-                {
-                    target(
-                        classes!("script-session", session_tone(session), (line.session == Some(session)).then_some("script-own")),
-                        session_name(session),
-                        Target::Session(session),
-                    )
-                }
-            }
+            { for (1..=Document::SESSIONS_MAX).map(session_target) }
             { target(Classes::new(), editor.store.word("sql.editor.to_tables"), Target::Tables) }
             { target(Classes::new(), editor.store.word("sql.editor.dismiss"), Target::Dismissed) }
         </>

@@ -92,20 +92,15 @@ fn reports_replacement(store: &Store) -> bool {
 
 fn status(store: &Store) -> Html {
     let status = store.replay_status();
-    let sentence = match status {
-        ReplayStatus::None if reports_replacement(store) => Some(Text::key("what-if.replaced")),
-        ReplayStatus::None => None,
-        ReplayStatus::Computing => Some(Text::key("what-if.replaying")),
-        ReplayStatus::Replayed(0) => Some(Text::key("what-if.replayed-run")),
-        ReplayStatus::Replayed(1) => Some(Text::key("what-if.replayed-one")),
-        ReplayStatus::Replayed(actions) => Some(text!("what-if.replayed", count = count(actions))),
-        ReplayStatus::Undone => Some(Text::key("what-if.undone")),
-    };
-    let undo = match status {
-        ReplayStatus::None if reports_replacement(store) => Some(("what-if.undo", Direction::Back)),
-        ReplayStatus::None | ReplayStatus::Computing => None,
-        ReplayStatus::Replayed(_) => Some(("what-if.undo", Direction::Back)),
-        ReplayStatus::Undone => Some(("what-if.redo", Direction::Forward)),
+    let undo = Some(("what-if.undo", Direction::Back));
+    let (sentence, undo) = match status {
+        ReplayStatus::None if reports_replacement(store) => (Some(Text::key("what-if.replaced")), undo),
+        ReplayStatus::None => (None, None),
+        ReplayStatus::Computing => (Some(Text::key("what-if.replaying")), None),
+        ReplayStatus::Replayed(0) => (Some(Text::key("what-if.replayed-run")), undo),
+        ReplayStatus::Replayed(1) => (Some(Text::key("what-if.replayed-one")), undo),
+        ReplayStatus::Replayed(actions) => (Some(text!("what-if.replayed", count = count(actions))), undo),
+        ReplayStatus::Undone => (Some(Text::key("what-if.undone")), Some(("what-if.redo", Direction::Forward))),
     };
     html! {
         <div class="settings-status">

@@ -89,7 +89,6 @@ fn choose(store: &Store, control: &Control, index: usize, trigger: Trigger) {
     }
 }
 
-/// The properties of [`Setting`].
 #[derive(PartialEq, Properties)]
 pub(super) struct SettingProps {
     pub(super) control: Control,
@@ -105,10 +104,8 @@ pub(super) fn Setting(SettingProps { control, is_compact }: &SettingProps) -> Ht
     let name = store.text(&control.label);
     let labels = labels(store, control);
     let widget = widget(control.kind, &labels, *is_compact);
-    let on_choose = {
-        let control = control.clone();
-        store.callback(move |store, index| choose(store, &control, index, Trigger::Control))
-    };
+    let chosen = control.clone();
+    let on_choose = store.callback(move |store, index| choose(store, &chosen, index, Trigger::Control));
     let label = html! { <span class="setting-label">{ short(store, &control.label) }</span> };
     let content = match widget {
         Widget::Switch => {
@@ -154,7 +151,6 @@ struct SliderProps {
     control: Control,
 }
 
-/// The state of a slider's thumb.
 #[derive(Default)]
 struct Thumb {
     /// The id of the run that was shown when the current drag began. A drag causes many replays. They all carry this

@@ -33,8 +33,7 @@ fn use_controls(store: &Store, names: Vec<String>) -> Rc<Vec<Control>> {
         let last_count = Cell::new(applied_edit_count(store));
         store.subscribe_to(Topics::SCENE, move || {
             let count = applied_edit_count(&watched);
-            if count != last_count.get() {
-                last_count.set(count);
+            if last_count.replace(count) != count {
                 update.force_update();
             }
         })

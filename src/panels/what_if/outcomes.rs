@@ -4,11 +4,10 @@
 use super::results::{Results, use_results};
 use super::rows::Table;
 use super::{NARROW_LABEL, short, use_controls};
-use crate::browser::stylesheets;
 use crate::i18n::text_width;
 use crate::store::action::Action;
-use crate::store::{Dialog, Panel, Store, ViewChange};
-use crate::ui::elements::{aria_bool, button, page_link};
+use crate::store::{Dialog, Panel, Store};
+use crate::ui::elements::{aria_bool, button, dialog_button, page_link};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::Time;
 use consistory_lab::experiments::{Address, Subject};
@@ -26,10 +25,7 @@ const AXES_MAX: usize = 2;
 #[component]
 pub(crate) fn Outcomes() -> Html {
     static INSTALL: Once = Once::new();
-    INSTALL.call_once(|| {
-        // Fails only in browsers that are too old to start the page.
-        let _ = stylesheets::adopt(include_str!("../../../styles/outcomes.css"));
-    });
+    crate::ui::install(&INSTALL, &[], include_str!("../../../styles/outcomes.css"));
     let store = &use_store(Watch::topics(Topics::PARAMETERS.and(Topics::TIMELINE)).and_view());
     let controls = use_controls(store, Vec::new());
     let groups = groups(&controls);
@@ -50,10 +46,6 @@ pub(crate) fn Outcomes() -> Html {
     let is_narrow = rows().all(|row| text_width(&short(store, &row.label)) <= NARROW_LABEL);
     let current = rows().find(|row| row.is_current()).and_then(|row| results.of(&row.changes)?.ok());
     let table = Table { store, results: &results, outcomes: &outcomes, current, end: earliest_end };
-    let render_group = |index: usize, group| {
-        let is_first = index == 0;
-        table.group(group, is_first)
-    };
     let panel_button = |title, panel| {
         button(store, "button button-small", title, store.callback(move |store, _| store.choose_panel(Some(panel))))
     };
@@ -62,10 +54,10 @@ pub(crate) fn Outcomes() -> Html {
             <h2 class="outcomes-title">{ store.word("what-if.title") }</h2>
             <p class="note">{ earliest_end.map(|end| single_seed_note(store, &scenario, sweep_axes(&controls, &results), &outcomes, end)) }</p>
             for (index, group) in groups.iter().enumerate() {
-                { render_group(index, group) }
+                { table.group(group, /* is_first */ index == 0) }
             }
             <div class="actions">
-                { button(store, "button button-small", "what-if.share", store.action(ViewChange::Open(Dialog::Share))) }
+                { dialog_button(store, "button button-small", "what-if.share", Dialog::Share) }
                 { panel_button("what-if.parameters", Panel::Parameters) }
                 { panel_button("what-if.rules", Panel::Rules) }
             </div>
@@ -79,12 +71,8 @@ fn sweep_axes(controls: &[Control], results: &Results) -> Vec<String> {
     let axis = |mut control: Control| {
         control.values.retain(|value| {
             let result = results.of(&Changes::default().with(control.name, &value.text));
-            match result {
-                Some(Ok(outcome)) => outcome.has_all_actions,
-                Some(Err(_)) => false,
-                // The value stays while its outcome is being computed.
-                None => true,
-            }
+            // The value stays while its outcome is being computed.
+            result.is_none_or(|result| result.is_ok_and(|outcome| outcome.has_all_actions))
         });
         (control.values.len() > 1).then(|| control.sweep_axis())
     };

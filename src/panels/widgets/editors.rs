@@ -36,10 +36,8 @@ struct EditorField {
 
 fn editors(store: &Store) -> Vec<Editor> {
     let widgets = store.read(|session| session.board()).map(|board| board.exhibits).unwrap_or_default();
-    widgets
-        .into_iter()
-        .find_map(|widget| if let Widget::Editors(all) = widget { Some(all) } else { None })
-        .unwrap_or_default()
+    let editors = |widget| if let Widget::Editors(all) = widget { Some(all) } else { None };
+    widgets.into_iter().find_map(editors).unwrap_or_default()
 }
 
 impl EditorField {

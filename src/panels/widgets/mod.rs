@@ -1,18 +1,19 @@
 //! The widgets that a protocol shows above its board.
 
 mod editors;
-mod paste;
 
 use super::inspector::fields;
+use crate::i18n::count;
 use crate::store::Store;
-use crate::ui::elements::{button, tone_class};
-use consistory_scene::{Editor, Field, LineStyle, Plot, Table, Tone, Widget};
-use consistory_session::EditCommand;
+use crate::ui::elements::{button, table_head, tone_class};
+use consistory_scene::{Editor, Field, LineStyle, Plot, Table, Text, Tone, Widget, text};
+use consistory_session::typing::one_line;
+use consistory_session::{EditCommand, SessionError};
 pub(crate) use editors::Editors;
 use std::fmt::Write;
+use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// Renders a widget.
 pub(crate) fn widget(store: &Store, item: &Widget) -> Html {
     match item {
         Widget::Plot(data) => plot(store, data),
@@ -20,7 +21,7 @@ pub(crate) fn widget(store: &Store, item: &Widget) -> Html {
         Widget::Figures(figures) => html! { <div class="figures">{ fields(store, figures) }</div> },
         Widget::Editors(replicas) => replicas.iter().map(|replica| stored_text(store, replica)).collect(),
         Widget::Table(data) => table(store, data),
-        Widget::Paste { says, keyword, most } => paste::field(store, says, keyword, *most),
+        Widget::Paste { says, keyword, most } => paste_field(store, says, keyword, *most),
         Widget::Offers(offers) => html! {
             <div class="actions">
                 for (name, statement) in offers {
@@ -49,7 +50,7 @@ fn table(store: &Store, table: &Table) -> Html {
     html! {
         <table class="compare-table exhibit-table">
             <caption class="note">{ store.text(&table.says) }</caption>
-            <thead><tr>for heading in table.columns { <th scope="col">{ store.word(heading) }</th> }</tr></thead>
+            { table_head(table.columns.iter().map(|heading| store.word(heading)).collect()) }
             <tbody>
                 for (index, row) in table.rows.iter().enumerate() {
                     <tr aria-current={(table.present == Some(index)).then_some("true")}>
@@ -111,5 +112,31 @@ fn plot(store: &Store, plot: &Plot) -> Html {
             </div>
             <figcaption class="note">{ store.text(&plot.says) }</figcaption>
         </figure>
+    }
+}
+
+/// Renders a field whose text becomes the argument of a statement, and its button. The field is uncontrolled, so that
+/// the run can play while the user types.
+fn paste_field(store: &Store, label_key: &'static str, keyword: &'static str, max_chars: usize) -> Html {
+    let node = NodeRef::default();
+    let onclick = {
+        let node = node.clone();
+        store.callback(move |store, _| {
+            let text = node.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
+            if text.chars().nth(max_chars).is_some() {
+                store.show_problem(SessionError::new(text!("board.paste-long", count = count(max_chars))));
+            } else if text.trim().is_empty() {
+                store.show_problem(SessionError::new(Text::key("board.paste-empty")));
+            } else {
+                store.edit(EditCommand::Statement(format!("{keyword} {}", one_line(&text))));
+            }
+        })
+    };
+    html! {
+        <div class="paste">
+            <label for="paste">{ store.word("board.paste") }</label>
+            <textarea id="paste" ref={node} class="input" rows="2" />
+            { button(store, "button button-small", label_key, onclick) }
+        </div>
     }
 }

@@ -1,11 +1,11 @@
-//! Lists the legend's symbols, and determines which of them the run currently shows.
+//! The legend, which explains every symbol of the cluster view. Symbols that are currently visible come first.
 
-use super::LegendRow;
 use crate::cluster::{item, mark, message_symbol, shape};
 use crate::panels::matrix::legend;
 use crate::store::Store;
 use crate::timeline::marks::mark_style;
 use crate::ui::elements::tone_class;
+use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons;
 use consistory_kernel::ProcessId;
 use consistory_scene::figure::{Face, Focus, Item, LinkKind, Shape, TimerMark, Variant};
@@ -18,10 +18,66 @@ use consistory_session::{Session, messages};
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// A symbol and its meaning.
+struct LegendRow {
+    symbol: Html,
+    /// The symbol's name, if it has one.
+    name: Option<String>,
+    description: String,
+    is_visible: bool,
+}
+
+/// Renders either the symbols that are currently visible or the remaining ones.
+fn section(store: &Store, groups: &[Group], is_visible: bool) -> Html {
+    let lists = groups.iter().map(|group| {
+        let entries: Vec<&LegendRow> = group.entries.iter().filter(|entry| entry.is_visible == is_visible).collect();
+        if entries.is_empty() {
+            return Html::default();
+        }
+        html! {
+            <section class="legend-group" aria-label={store.word(group.title)}>
+                <h4>{ store.word(group.title) }</h4>
+                <ul class="legend-signs">{ for entries.into_iter().map(line) }</ul>
+            </section>
+        }
+    });
+    lists.collect()
+}
+
+fn line(entry: &LegendRow) -> Html {
+    html! {
+        <li>
+            <span class="legend-sign" aria-hidden="true">{ entry.symbol.clone() }</span>
+            <span>
+                if let Some(name) = &entry.name {
+                    <strong>{ name.clone() }</strong>{ " " }
+                }
+                { entry.description.clone() }
+            </span>
+        </li>
+    }
+}
+
+/// The legend. It shows the instant at which it was opened, because messages come and go.
+#[component]
+pub(crate) fn Legend() -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let groups = groups(store);
+    html! {
+        <div class="legend-all">
+            <p class="note">{ store.word("legend.intro") }</p>
+            <h3 class="panel-title">{ store.word("legend.here") }</h3>
+            { section(store, &groups, true) }
+            <h3 class="panel-title">{ store.word("legend.rest") }</h3>
+            { section(store, &groups, false) }
+        </div>
+    }
+}
+
 /// Related symbols under a heading.
-pub(super) struct Group {
-    pub(super) title: &'static str,
-    pub(super) entries: Vec<LegendRow>,
+struct Group {
+    title: &'static str,
+    entries: Vec<LegendRow>,
 }
 
 /// The ends of a sample link.
@@ -78,7 +134,7 @@ impl Observed {
 }
 
 /// Returns all symbols of the run, grouped by subject.
-pub(super) fn groups(store: &Store) -> Vec<Group> {
+fn groups(store: &Store) -> Vec<Group> {
     let observed = Observed::capture(store);
     let group = |title, entries| Group { title, entries };
     vec![
@@ -108,23 +164,15 @@ fn message_entries(store: &Store, observed: &Observed) -> Vec<LegendRow> {
     let mut entries: Vec<LegendRow> = observed.signs.iter().map(explain).collect();
     let is_held = observed.flights().any(|flight| matches!(flight.fate, Fate::Held { .. }));
     let is_doomed = observed.flights().any(|flight| matches!(flight.fate, Fate::Doomed { .. }));
-    entries.extend([
-        entry(
-            html! { <span class="token token-dot tone-neutral"></span> },
-            store.word("legend.dot"),
-            observed.flights().next().is_some(),
-        ),
-        entry(html! { <span class="token token-held tone-neutral"></span> }, store.word("legend.held"), is_held),
-        entry(
-            html! { <span class="token token-hollow token-lost tone-bad">{ "×" }</span> },
-            store.word("legend.lost"),
-            is_doomed,
-        ),
-    ]);
+    let dot = html! { <span class="token token-dot tone-neutral"></span> };
+    entries.push(entry(dot, store.word("legend.dot"), observed.flights().next().is_some()));
+    let held = html! { <span class="token token-held tone-neutral"></span> };
+    entries.push(entry(held, store.word("legend.held"), is_held));
+    let lost = html! { <span class="token token-hollow token-lost tone-bad">{ "×" }</span> };
+    entries.push(entry(lost, store.word("legend.lost"), is_doomed));
     entries
 }
 
-/// Returns a card that shows nothing.
 fn blank_card() -> Card {
     Card {
         id: ProcessId(0),
@@ -152,9 +200,8 @@ fn part(store: &Store, card: &Card, variant: Variant, is_wanted: impl Fn(&Item) 
     let found = face.drawing.items.iter().find(|item| is_wanted(item))?;
     let bounds = found.bounds;
     let view_box = format!("{:.1} {:.1} {:.1} {:.1}", bounds.left(), bounds.top(), bounds.width, bounds.height);
-    Some(
-        html! { <svg class="legend-part" viewBox={view_box} width={format!("{:.0}", bounds.width)}>{ item(found, false, None) }</svg> },
-    )
+    let width = format!("{:.0}", bounds.width);
+    Some(html! { <svg class="legend-part" viewBox={view_box} {width}>{ item(found, false, None) }</svg> })
 }
 
 /// Renders the background and the border of a card.

@@ -10,6 +10,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         println!("cargo::rustc-link-arg-bins=--emit-relocs");
     }
     consistory_words::compile(&["src/i18n/words.yml", "src/cluster/words.yml"], &out.join("words.rs"))?;
+    consistory_words::compile(&["src/i18n/tools/words.yml"], &out.join("tools_words.rs"))?;
     consistory_words::compile(&["src/i18n/lazy/words.yml"], &out.join("lazy_words.rs"))?;
     consistory_words::compile(&["src/course/words.yml"], &out.join("course_words.rs"))?;
     consistory_words::compile(&["src/lab/words.yml"], &out.join("lab_words.rs"))?;

@@ -32,7 +32,7 @@ use crate::app::AppProps;
 use crate::browser::{fonts, url};
 use crate::split_points::{COMPONENT_LOADER, LOADER};
 use crate::store::Store;
-use crate::store::loader::{Library, open_fragment, restore_fragment};
+use crate::store::loader::{Library, Opening, open_fragment, restore_fragment};
 use crate::store::settings::Settings;
 use consistory_protocols::ON_DEMAND;
 use consistory_session::{AnySpec, Opened, SessionError, add_protocol, introduction_address, needs_full_open};
@@ -87,7 +87,7 @@ pub fn start() {
         LOADER.load_language(settings.language).await;
         // `Library` is the lazily loaded code that opens shared and saved runs.
         let needs_library = needs_full_open(&url::fragment()) || url::history_state().is_some();
-        let library = if needs_library { LOADER.load_library().await } else { None };
+        let library = if needs_library { (LOADER.library)().await } else { None };
         open_and_mount(&window, library, settings).await;
     });
 }
@@ -140,13 +140,14 @@ async fn open_or_default(
     fragment: &str,
     library: Option<Library>,
 ) -> Result<(Opened, Option<SessionError>), SessionError> {
-    match LOADER.with_protocols(|| restore_fragment(fragment, library)).await {
+    match open(&|| restore_fragment(fragment, library)).await {
         Ok(opened) => Ok((opened, None)),
-        Err(problem) => {
-            let default_run = LOADER.with_protocols(|| open_fragment("", library)).await?;
-            Ok((default_run, Some(problem)))
-        }
+        Err(problem) => Ok((open(&|| open_fragment("", library)).await?, Some(problem))),
     }
+}
+
+async fn open(start: &dyn Fn() -> Opening) -> Result<Opened, SessionError> {
+    LOADER.in_slices(start, &|| true).await.expect("the first run is always wanted")
 }
 
 /// Passes a fatal error to `boot.js`, which shows it with the run's link. After a panic, no Rust state can be trusted.

@@ -8,10 +8,10 @@ use super::caption::{Goal, is_reached};
 use super::shortcuts;
 use crate::store::listeners::Subscription;
 use crate::store::settings::{Settings, Theme, language_of};
-use crate::store::{Store, ViewChange};
+use crate::store::{RunRequest, Store, ViewChange};
 use consistory_kernel::{MS, Time};
 use consistory_scene::{CheckState, Text};
-use consistory_session::{Command, Direction, SessionError, Topics};
+use consistory_session::{Command, Direction, Opened, SessionError, Topics};
 use gloo::events::EventListener;
 use js_sys::{Function, JsString, Object, Reflect};
 use std::cell::RefCell;
@@ -138,18 +138,25 @@ impl Inbox {
         if let Some(queue) = self.queue.borrow_mut().as_mut() {
             return if queue.len() < QUEUE_MAX { queue.push(event.clone()) } else { refuse("embed.busy") };
         }
-        match opener(&method, &value) {
-            Some(open) => self.open(event, &method, open),
-            None => respond(&self.store, event, &method, execute(&self.store, &method, &value)),
+        match (method.as_str(), value.as_string()) {
+            ("load", Some(address)) => self.store.open_address(&address, self.clone().wait(event, method)),
+            ("scenario", Some(text)) => {
+                let request = RunRequest { show: show_scenario, ..RunRequest::of_text(text) };
+                self.store.open_run(request, Box::new(self.clone().wait(event, method)));
+            }
+            _ => respond(&self.store, event, &method, execute(&self.store, &method, &value)),
         }
     }
 
-    fn open(self: Rc<Self>, event: &MessageEvent, method: &str, open: Opener) {
+    /// Queues further requests. Returns the function that responds once the run has opened, and then handles them.
+    fn wait(
+        self: Rc<Self>,
+        event: &MessageEvent,
+        method: String,
+    ) -> impl FnOnce(&Store, Result<(), SessionError>) + use<> {
         self.queue.replace(Some(Vec::new()));
-        let store = self.store.clone();
         let event = event.clone();
-        let method = method.to_owned();
-        store.open_when_loaded(open, move |store, opened| {
+        move |store, opened| {
             let root = web_sys::window().and_then(|window| window.document()?.document_element());
             if opened.is_ok()
                 && let Some(root) = root
@@ -162,26 +169,14 @@ impl Inbox {
             for event in &queue {
                 self.clone().receive(event);
             }
-        });
+        }
     }
 }
 
-/// Opens a run.
-type Opener = Box<dyn Fn(&Store) -> Result<(), SessionError>>;
-
-/// Returns the function that opens the requested run, if the method opens one.
-fn opener(method: &str, value: &JsValue) -> Option<Opener> {
-    let text = value.as_string()?;
-    match method {
-        "load" => Some(Box::new(move |store| store.try_open(&text))),
-        "scenario" => Some(Box::new(move |store| {
-            store.try_scenario(&text)?;
-            store.pause_at_end_of_scenario();
-            store.update_view(ViewChange::Play(store.should_autoplay("")));
-            Ok(())
-        })),
-        _ => None,
-    }
+fn show_scenario(store: &Store, opened: Opened, _text: &str) {
+    store.show_run(opened);
+    store.pause_at_end_of_scenario();
+    store.update_view(ViewChange::Play(store.should_autoplay("")));
 }
 
 fn respond(store: &Store, event: &MessageEvent, method: &str, result: Result<JsValue, RequestError>) {

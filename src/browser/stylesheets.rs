@@ -3,27 +3,31 @@
 use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
-/// The style sheets, which apply after the page's own one.
-const SHEETS: [&str; 10] = [
+/// The sheets of captions, actions and whatever else a tour and free play show. They apply after the page's own one.
+pub(crate) const TOOLS: &str = concat!(
     include_str!("../../styles/later.css"),
     include_str!("../../styles/settings.css"),
     include_str!("../../styles/actions.css"),
     include_str!("../../styles/by-hand.css"),
+);
+/// The sheets that the other components share. They apply after [`TOOLS`].
+pub(crate) const PANELS: &str = concat!(
     include_str!("../../styles/versus.css"),
     include_str!("../../styles/exhibits.css"),
     include_str!("../../styles/history.css"),
     include_str!("../../styles/algorithm.css"),
     include_str!("../../styles/catalog.css"),
     include_str!("../../styles/print.css"),
-];
+);
 
-/// Installs the sheets that most lazily loaded components share.
-pub(crate) fn install() -> Option<()> {
-    SHEETS.into_iter().try_for_each(adopt)
+/// Adds a style sheet to the page.
+pub(crate) fn install(text: &str) {
+    // Fails only in a worker, and in browsers that are too old to start the page.
+    let _ = adopt(text);
 }
 
 /// Adds an adopted style sheet, because a strict content security policy forbids `<style>` elements.
-pub(crate) fn adopt(text: &str) -> Option<()> {
+fn adopt(text: &str) -> Option<()> {
     let window = web_sys::window()?;
     let document = window.document()?;
     let constructor: Function = Reflect::get(&window, &JsValue::from_str("CSSStyleSheet")).ok()?.dyn_into().ok()?;

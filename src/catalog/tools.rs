@@ -47,8 +47,7 @@ impl Place {
         };
         if needs_default_run {
             // The empty address names the default run.
-            let open_default_run = |store: &Store| store.try_open("");
-            store.open_when_loaded(open_default_run, move |store, opened| match opened {
+            store.open_address("", move |store, opened| match opened {
                 Ok(()) => self.show(store),
                 Err(problem) => store.show_problem(problem),
             });

@@ -53,8 +53,7 @@ pub(crate) fn Code() -> Html {
         crate::course::install_shared();
         consistory_programs::register();
         register_words(WORDS);
-        // Fails only in browsers that are too old to start the page.
-        let _ = stylesheets::adopt(include_str!("../../styles/code.css"));
+        stylesheets::install(include_str!("../../styles/code.css"));
     });
     let store = &use_store(Watch::VIEW);
     let assigned = use_context::<Assigned>().map(|assigned| assigned.challenge.address());

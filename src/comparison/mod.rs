@@ -11,7 +11,9 @@ mod sides;
 
 use crate::app::autosave::decode;
 use crate::panels::feed::event_button;
+use crate::store::RunRequest;
 use crate::store::action::Action;
+use crate::store::loader::Opening;
 use crate::store::pace::shows_steps;
 use crate::store::view::{SPEED_DEFAULT, SPEED_FOR_LONG_RUNS};
 use crate::store::{Dialog, Store, ViewChange};
@@ -262,10 +264,12 @@ fn exit(store: &Store) {
     }
     let kept = storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok()?);
     let text = kept.unwrap_or_else(|| format!("#/p/{}", store.read(|session| session.protocol())));
-    store.open_when_loaded(
-        move |store| decode(&text).map(|opened| store.show_run(opened)),
-        |store, opened| opened.unwrap_or_else(|problem| store.show_problem(problem)),
-    );
+    let start = |text: &str, _| -> Opening {
+        let text = text.to_owned();
+        Box::pin(async move { decode(&text).await })
+    };
+    let request = RunRequest { text, start, show: |store, opened, _| store.show_run(opened) };
+    store.open_run(request, Box::new(|store, opened| opened.unwrap_or_else(|problem| store.show_problem(problem))));
 }
 
 /// Returns the index of the system to show, and a callback that picks another until the walkthrough's next step.

@@ -94,7 +94,6 @@ fn install(store: &Store) {
     static INSTALL: Once = Once::new();
     INSTALL.call_once(|| {
         consistory_course::WORDS.into_iter().for_each(register_words);
-        register_words(consistory_protocols::words::RULES);
         install_shared();
         printing::listen(store);
         score::assigned(store);

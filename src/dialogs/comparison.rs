@@ -147,17 +147,14 @@ impl Form {
         let (problem, field) = (self.problem.clone(), self.field.clone());
         Callback::from(move |_| {
             let (text, problem, field) = (text_of(&sides, &script.text()), problem.clone(), field.clone());
-            store.open_when_loaded(
-                move |store| store.try_scenario(&text),
-                move |store, opened| match opened {
-                    Ok(()) => store.update_view(ViewChange::CloseDialog),
-                    Err(error) => {
-                        let error = relative_to_script(error);
-                        select(&field, error.line.zip(error.column));
-                        problem.set(Some(error));
-                    }
-                },
-            );
+            store.open_text(text, move |store, opened| match opened {
+                Ok(()) => store.update_view(ViewChange::CloseDialog),
+                Err(error) => {
+                    let error = relative_to_script(error);
+                    select(&field, error.line.zip(error.column));
+                    problem.set(Some(error));
+                }
+            });
         })
     }
 }

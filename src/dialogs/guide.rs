@@ -99,17 +99,14 @@ fn headline(answers: Requirements, advice: &Advice) -> Text {
 /// Returns a callback that opens the run behind a result, once its protocols are loaded.
 fn watch(store: &Store, evidence: Evidence) -> Callback<MouseEvent> {
     store.callback(move |store, _: MouseEvent| {
-        store.open_when_loaded(
-            move |store| store.try_scenario(&evidence.comparison_text()),
-            |store, opened| {
-                // Closing any earlier would remove the answers from the history entry that Back returns to.
-                store.update_view(ViewChange::CloseDialog);
-                match opened {
-                    Ok(()) => store.update_view(ViewChange::Play(!store.settings().reduced_motion)),
-                    Err(problem) => store.show_problem(problem),
-                }
-            },
-        );
+        store.open_text(evidence.comparison_text(), |store, opened| {
+            // Closing any earlier would remove the answers from the history entry that Back returns to.
+            store.update_view(ViewChange::CloseDialog);
+            match opened {
+                Ok(()) => store.update_view(ViewChange::Play(!store.settings().reduced_motion)),
+                Err(problem) => store.show_problem(problem),
+            }
+        });
     })
 }
 

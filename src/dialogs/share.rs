@@ -15,16 +15,16 @@ use consistory_scene::{Arg, Text, text};
 use consistory_session::{Session, SessionError, extract_fragment, is_script};
 use yew::prelude::*;
 
-/// Opens a pasted link or scenario. Its protocol must already be loaded.
-fn open(store: &Store, text: &str) -> Result<(), SessionError> {
+/// Opens a pasted link or scenario, and passes the result to `done`.
+fn open(store: &Store, text: &str, done: impl FnOnce(&Store, Result<(), SessionError>) + 'static) {
     if text.trim().is_empty() {
-        return Err(SessionError::new(Text::key("share.open-empty")));
+        return done(store, Err(SessionError::new(Text::key("share.open-empty"))));
     }
     let course = text.find(COURSE).or(text.find(CODE)).and_then(|start| text[start..].split_whitespace().next());
     let course = if is_script(text) { None } else { course };
     match course.map(str::to_owned).or_else(|| extract_fragment(text)) {
-        Some(fragment) => store.try_open(&fragment),
-        None => store.try_scenario(text),
+        Some(fragment) => store.open_address(&fragment, done),
+        None => store.open_text(text.to_owned(), done),
     }
 }
 
@@ -58,18 +58,15 @@ fn OpenForm() -> Html {
             let text = draft.read_field(&pasted);
             let draft = draft.clone();
             let problem = problem.clone();
-            store.open_when_loaded(
-                move |store| open(store, &text),
-                move |store, opened| {
-                    if let Err(error) = opened {
-                        return problem.set(Some(error));
-                    }
-                    draft.update(|draft| draft.start_from(""));
-                    if store.read_view(|view| view.dialog != Some(Dialog::Lab)) {
-                        store.update_view(ViewChange::CloseDialog);
-                    }
-                },
-            );
+            open(store, &text, move |store, opened| {
+                if let Err(error) = opened {
+                    return problem.set(Some(error));
+                }
+                draft.update(|draft| draft.start_from(""));
+                if store.read_view(|view| view.dialog != Some(Dialog::Lab)) {
+                    store.update_view(ViewChange::CloseDialog);
+                }
+            });
         })
     };
     let error = problem.as_ref().map(|problem| store.problem_text(problem));

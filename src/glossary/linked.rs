@@ -48,9 +48,10 @@ pub(crate) fn LinkedText(props: &LinkedTextProps) -> Html {
     let node = use_node_ref();
     let vocabulary = store.pointing().vocabulary();
     let protocol = store.read(|session| session.protocol());
-    let marked = use_memo((props.html.clone(), vocabulary.clone(), protocol, store.language()), |_| {
+    let terms = terms(store.language());
+    let marked = use_memo((props.html.clone(), vocabulary.clone(), protocol, terms.as_ptr()), |_| {
         let with_linked_words = link_words(&props.html, &vocabulary);
-        let html = TermLinker::for_protocol(terms(store.language()), protocol).link(&with_linked_words, markup);
+        let html = TermLinker::for_protocol(terms, protocol).link(&with_linked_words, markup);
         (props.render)(&html)
     });
     // The highlight is set directly in the DOM. Rendering the text again would make a focused term lose the focus.

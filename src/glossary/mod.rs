@@ -7,7 +7,7 @@ pub(crate) use definition::Definition;
 pub(crate) use linked::{LinkedText, linked_sentence};
 
 use crate::store::Store;
-use consistory_catalog::{ENGLISH_GLOSSARY, Term, find_terms};
+use consistory_catalog::{Term, find_terms};
 use consistory_session::words::Language;
 use std::cell::Cell;
 use yew::prelude::*;
@@ -16,18 +16,18 @@ use yew::prelude::*;
 const TERM: &str = "[data-term]";
 
 thread_local! {
-    /// The Chinese terms, which are downloaded with the Chinese strings.
-    static CHINESE: Cell<&'static [Term]> = const { Cell::new(&[]) };
+    /// The terms of each language. They are empty until they have been downloaded.
+    static TERMS: [Cell<&'static [Term]>; 2] = const { [Cell::new(&[]), Cell::new(&[])] };
 }
 
-/// Registers the Chinese terms.
-pub(crate) fn register_chinese(terms: &'static [Term]) {
-    CHINESE.set(terms);
+/// Registers the terms of a language.
+pub(crate) fn register(language: Language, terms: &'static [Term]) {
+    TERMS.with(|known| known[language as usize].set(terms));
 }
 
 /// Returns the terms of a language.
 pub(crate) fn terms(language: Language) -> &'static [Term] {
-    if language == Language::Chinese { CHINESE.get() } else { ENGLISH_GLOSSARY }
+    TERMS.with(|known| known[language as usize].get())
 }
 
 /// Renders a text about the open run, with its terms marked.

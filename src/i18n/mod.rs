@@ -5,17 +5,13 @@ use consistory_protocols::words::{GALLERY, WORDS as PROTOCOL_WORDS};
 use consistory_scene::{Arg, Text, text};
 use consistory_session::Session;
 use consistory_session::words::{self, Language, Table};
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 
 pub(crate) use consistory_session::words::args::count;
 
 thread_local! {
-    /// The English strings of lazily loaded code. Empty until it is loaded.
-    static LAZY_ENGLISH: Cell<LazyTables> = const { Cell::new([Table(""); 3]) };
-    /// The English strings about history files. Empty until the history checker is opened.
-    static HISTORY_ENGLISH: Cell<Table> = const { Cell::new(Table("")) };
-    /// The Chinese strings, once loaded.
-    static CHINESE: Cell<Option<Tables>> = const { Cell::new(None) };
+    /// The strings that have been downloaded since the start.
+    static TABLES: RefCell<Vec<(Language, Table)>> = const { RefCell::new(Vec::new()) };
     /// A direct-mapped cache of templates, indexed by the key's address. The same few hundred keys are looked up
     /// constantly.
     static CACHE: RefCell<[Option<CacheEntry>; 256]> = const { RefCell::new([None; 256]) };
@@ -81,52 +77,35 @@ pub(crate) fn name_of(names: &Names, id: ProcessId) -> String {
 
 const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/words.rs"));
 
-/// The strings of lazily loaded components.
+/// The strings of captions, actions and whatever else a tour and free play show.
+const TOOLS_WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/tools_words.rs"));
+/// The strings of menus, panels and dialogs.
 const LAZY_WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/lazy_words.rs"));
 
-/// All tables of a language: the page's, the simulator's and those of lazily loaded code.
-pub(crate) type Tables = [Table; 6];
+/// The English strings of the first load. Each of the following lists is downloaded with the code that names it.
+const STARTUP: [Table; 3] = [WORDS.en, words::STARTUP_WORDS.en, PROTOCOL_WORDS.en];
+pub(crate) const TOOLS: &[Table] = &[TOOLS_WORDS.en, words::RUN_WORDS.en];
+pub(crate) const PANELS: &[Table] = &[LAZY_WORDS.en, GALLERY.en, words::WORDS.en];
+pub(crate) const HISTORY_FILES: &[Table] = &[words::HISTORY_WORDS.en];
+pub(crate) const CHINESE: &[Table] =
+    &[WORDS.zh, words::WORDS.zh, PROTOCOL_WORDS.zh, TOOLS_WORDS.zh, LAZY_WORDS.zh, GALLERY.zh, words::HISTORY_WORDS.zh];
 
-/// The tables of lazily loaded code. The last is the session's whole table, which replaces its part for startup.
-pub(crate) type LazyTables = [Table; 3];
-
-fn english() -> Tables {
-    let [page, gallery, whole] = LAZY_ENGLISH.with(Cell::get);
-    let session = if whole.0.is_empty() { words::STARTUP_WORDS.en } else { whole };
-    [WORDS.en, session, PROTOCOL_WORDS.en, page, gallery, HISTORY_ENGLISH.get()]
-}
-
-/// Returns the English strings of lazily loaded code. Only that code may call this, or they end up in the main bundle.
-pub(crate) fn lazy_english() -> LazyTables {
-    [LAZY_WORDS.en, GALLERY.en, words::WORDS.en]
-}
-
-/// Registers the English strings of lazily loaded code.
-pub(crate) fn register_lazy_english(tables: LazyTables) {
-    LAZY_ENGLISH.with(|known| known.set(tables));
-}
-
-/// Registers the English strings about history files. Only the history checker may call this, so that they are
-/// downloaded with it.
-pub(crate) fn register_history_english() {
-    HISTORY_ENGLISH.set(words::HISTORY_WORDS.en);
-}
-
-/// Returns the Chinese strings. Only lazily loaded code may call this, or they end up in the main bundle.
-pub(crate) fn chinese() -> Tables {
-    [WORDS.zh, words::WORDS.zh, PROTOCOL_WORDS.zh, LAZY_WORDS.zh, GALLERY.zh, words::HISTORY_WORDS.zh]
-}
-
-/// Registers the Chinese strings.
-pub(crate) fn register_chinese(tables: Tables) {
-    CHINESE.with(|known| known.set(Some(tables)));
+/// Adds strings that have been downloaded.
+pub(crate) fn register(language: Language, tables: &[Table]) {
+    TABLES.with_borrow_mut(|known| {
+        for table in tables {
+            if known.iter().all(|(_, other)| other.0 != table.0) {
+                known.push((language, *table));
+            }
+        }
+    });
     // The cache may hold English fallbacks.
-    CACHE.with(|found| found.replace([None; 256]));
+    CACHE.set([None; 256]);
 }
 
 /// Returns whether the strings of a language have been loaded.
 pub(crate) fn is_loaded(language: Language) -> bool {
-    language == Language::English || CHINESE.with(Cell::get).is_some()
+    language == Language::English || TABLES.with_borrow(|known| known.iter().any(|(other, _)| *other == language))
 }
 
 fn template(language: Language, key: &'static str) -> Option<&'static str> {
@@ -145,9 +124,12 @@ fn template(language: Language, key: &'static str) -> Option<&'static str> {
 
 /// Returns the template of a key.
 pub(crate) fn look_up(language: Language, key: &str) -> Option<&'static str> {
-    let chinese = if language == Language::Chinese { CHINESE.with(Cell::get) } else { None };
-    let language = if chinese.is_some() { language } else { Language::English };
-    let found = chinese.unwrap_or_else(english).iter().find_map(|table| table.template(key));
+    let language = if is_loaded(language) { language } else { Language::English };
+    let startup = if language == Language::English { &STARTUP[..] } else { &[] };
+    let found = TABLES.with_borrow(|known| {
+        let downloaded = known.iter().filter(|(other, _)| *other == language).map(|(_, table)| table);
+        startup.iter().chain(downloaded).find_map(|table| table.template(key))
+    });
     // A protocol's own strings are registered when it is loaded.
     found.or_else(|| consistory_session::loaded_template(language, key))
 }
@@ -182,7 +164,7 @@ mod tests {
     fn times_are_rounded_to_tenths_of_a_millisecond() {
         let english = [0, 49, 50, 734_240, 999_950].map(|time| milliseconds(Language::English, time));
         assert_eq!(english, ["0.0 ms", "0.0 ms", "0.1 ms", "734.2 ms", "1,000.0 ms"]);
-        register_chinese(chinese());
+        register(Language::Chinese, CHINESE);
         assert_eq!(milliseconds(Language::Chinese, 60_000_000), "60,000.0毫秒");
     }
 }

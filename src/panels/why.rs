@@ -57,7 +57,9 @@ async fn replay_all(
     let mut finished = Finished::new();
     for variation in store.read_run(|run| answer.counterfactuals(run)).unwrap_or_default() {
         progress.set((finished.clone(), true));
-        let Some(result) = store.in_background(|| variation.replay(), &|| !task.is_cancelled()).await else { return };
+        let Some(result) = store.loader().in_slices(|| variation.replay(), &|| !task.is_cancelled()).await else {
+            return;
+        };
         match result {
             Ok(replay) => finished.extend(replay.map(|replay| (Rc::new(variation), replay.text))),
             Err(problem) => store.show_problem(problem),

@@ -6,7 +6,7 @@ use super::{Dialog, Mode, Store, ViewChange};
 use crate::browser::url;
 use consistory_grading::Kind;
 use consistory_scene::Text;
-use consistory_session::{Command, Direction, EditCommand, Opened, Session, SessionError, Topics, open_text};
+use consistory_session::{Command, Direction, EditCommand, Opened, Session, SessionError, Topics, open_scenario};
 use std::rc::Rc;
 
 /// Returns why an edit of the run is not allowed, if it is not. Without an edit, it is asked about restarting the run.
@@ -80,7 +80,7 @@ impl Store {
     /// Starts a variant of the current run, such as one with another parameter, from scenario text. This does not leave
     /// the course.
     pub(crate) fn try_variant(&self, text: &str) -> Result<(), SessionError> {
-        self.show_variant(open_text(text)?)
+        self.show_variant(open_scenario(text)?)
     }
 
     /// Does the same with a run that has been opened.

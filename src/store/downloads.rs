@@ -5,6 +5,7 @@ use super::{NoticeKind, Store, ViewChange};
 use consistory_scene::Text;
 use consistory_session::{ErrorKind, SessionError};
 use gloo::timers::callback::Timeout;
+use std::pin::Pin;
 use std::rc::Rc;
 use std::task::{Context, Waker};
 use wasm_bindgen_futures::spawn_local;
@@ -15,13 +16,20 @@ const SLOW_MS: u32 = 400;
 /// Something that the user has asked for, and that needs a download.
 pub(crate) type Request = Rc<dyn Fn(&Store)>;
 
+/// Runs a task up to the first thing that it must wait for, and the rest of it in the background.
+pub(super) fn start_now(mut task: Pin<Box<dyn Future<Output = ()>>>) {
+    if task.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_pending() {
+        spawn_local(task);
+    }
+}
+
 impl Store {
     /// Calls `show` once the code of `page` has arrived, which may be at once. Until then, and if the download fails, the
     /// current view stays. Opening anything else supersedes the request.
     pub(crate) fn show_when_downloaded(&self, page: Page, show: Request) {
         let request = self.supersede_open_requests();
         let store = self.clone();
-        let mut task = Box::pin(async move {
+        start_now(Box::pin(async move {
             let notice_timer = store.show_loading_soon();
             let has_arrived = store.load_library().await && (store.loader().page)(page).await.is_some();
             drop(notice_timer);
@@ -35,10 +43,7 @@ impl Store {
             // A link may already have put the page's address into the URL.
             store.save();
             store.report_failed_download(Rc::new(move |store| store.show_when_downloaded(page, show.clone())));
-        });
-        if task.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_pending() {
-            spawn_local(task);
-        }
+        }));
     }
 
     /// Shows a loading notice after a delay, unless the returned timeout is dropped first.

@@ -1,8 +1,7 @@
-//! Loads code on demand: the link library, the Chinese translations and the protocols.
+//! Loads code on demand: the link library, the Chinese translations and the protocols. Runs the work that needs them.
 
 use super::Store;
 use crate::i18n;
-use crate::i18n::{LazyTables, Tables};
 use consistory_grading::Submission;
 use consistory_grading::report::Row;
 use consistory_kernel::{PlayMode, ProcessId};
@@ -12,14 +11,16 @@ use consistory_scene::diagram::Diagram;
 use consistory_scene::figure::{Annotations, Figure};
 use consistory_scene::{Rect, Text};
 use consistory_session::scenario::OBSERVATIONS;
+use consistory_session::scenario::slices::next_slice;
 use consistory_session::words::Language;
 use consistory_session::{
-    AnyInspector, AnySpec, Direction, ErrorMessage, LiveRun, MissingCode, Opened, Selection, Session, SessionError,
-    ViewState, loaded_spec, needs_full_open, open_gallery, register_answers, register_spec,
+    AnyInspector, AnySpec, COMPARISONS, Direction, ErrorMessage, LiveRun, MissingCode, Opened, Selection, Session,
+    SessionError, ViewState, loaded_spec, needs_full_open, open_gallery, register_answers, register_spec,
 };
 use gloo::timers::callback::Timeout;
+use gloo_timers::future::TimeoutFuture;
 use std::cell::Cell;
-use std::pin::Pin;
+use std::pin::{Pin, pin};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, Html, MouseEvent};
@@ -27,16 +28,22 @@ use yew::{Callback, Html, MouseEvent};
 /// A download in progress. Resolves to `None` if it fails.
 pub(crate) type Download<T> = Pin<Box<dyn Future<Output = Option<T>>>>;
 
+/// A run that is being opened in slices. See [`Loader::in_slices`].
+pub(crate) type Opening = Pin<Box<dyn Future<Output = Result<Opened, SessionError>>>>;
+
 /// Renders a component that has been loaded.
 pub(crate) type Render = fn() -> Html;
 
 /// How long the pointer must rest on a protocol before it is prefetched, in milliseconds.
 const HOVER_MS: u32 = 120;
+/// How long a simulation may keep the browser from painting and handling input, in milliseconds.
+const TASK_MS: f64 = 20.0;
 
 /// A part of the page that replaces the current view.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Page {
     Code,
+    Comparison,
     Course,
     NodeView,
 }
@@ -44,10 +51,10 @@ pub(crate) enum Page {
 /// The functions that download lazily loaded code. `start` supplies them, so the store never names that code.
 #[derive(Clone, Copy)]
 pub(crate) struct Loader {
-    /// Downloads the link library and the English strings of all lazily loaded components.
-    pub(crate) library: fn() -> Download<(Library, LazyTables)>,
+    /// Downloads the library, with the English strings of captions and actions.
+    pub(crate) library: fn() -> Download<Library>,
     /// Downloads the Chinese strings.
-    pub(crate) chinese: fn() -> Download<Tables>,
+    pub(crate) chinese: fn() -> Download<()>,
     /// Downloads the protocol with the given id.
     pub(crate) protocol: fn(&str) -> Download<(&'static AnySpec, &'static AnyInspector)>,
     /// Downloads the code of a page.
@@ -107,11 +114,11 @@ pub(crate) struct Library {
     /// Encodes a run with all its branches, or a comparison, for `decode`.
     pub(crate) encode: fn(&dyn Session) -> Option<String>,
     /// Opens an encoded run or comparison.
-    pub(crate) decode: fn(&str) -> Result<Opened, SessionError>,
+    pub(crate) decode: fn(String) -> Opening,
     /// Opens the run that a URL fragment names.
-    pub(crate) open: fn(&str) -> Result<Opened, SessionError>,
+    pub(crate) open: fn(String) -> Opening,
     /// Opens the run of the current URL, with whatever was saved beside it.
-    pub(crate) restore: fn(&str) -> Result<Opened, SessionError>,
+    pub(crate) restore: fn(String) -> Opening,
     /// Starts to keep the URL in sync with the run. Returns a function that saves immediately.
     pub(crate) autosave: fn(&Store) -> Rc<dyn Fn()>,
     /// Renders a text in which the glossary's terms show their definitions.
@@ -168,16 +175,9 @@ pub(crate) struct GeneratedCaption {
 }
 
 impl Loader {
-    /// Loads the library and registers the strings that come with it. Returns `None` if the download fails.
-    pub(crate) async fn load_library(self) -> Option<Library> {
-        let (library, tables) = (self.library)().await?;
-        i18n::register_lazy_english(tables);
-        Some(library)
-    }
-
     /// Loads the strings of a language. Returns false if the download fails.
     pub(crate) async fn load_language(self, language: Language) -> bool {
-        i18n::is_loaded(language) || (self.chinese)().await.map(i18n::register_chinese).is_some()
+        i18n::is_loaded(language) || (self.chinese)().await.is_some()
     }
 
     /// Calls `attempt`. While it fails for lack of protocols, loads them and calls it again.
@@ -193,8 +193,34 @@ impl Loader {
         }
     }
 
+    /// Executes a simulation in short tasks, and returns `None` once it is no longer wanted. If it fails for lack of code,
+    /// that code is downloaded and the simulation starts again.
+    pub(crate) async fn in_slices<T, F: Future<Output = Result<T, SessionError>>>(
+        self,
+        start: impl Fn() -> F,
+        is_wanted: &dyn Fn() -> bool,
+    ) -> Option<F::Output> {
+        let mut simulation = pin!(start());
+        let mut task_start = js_sys::Date::now();
+        while is_wanted() {
+            let result = next_slice(simulation.as_mut());
+            // After the last slice too, because showing the result takes a task of its own. The elapsed time is negative
+            // if the system's clock has been set back, hence the `abs`.
+            if (js_sys::Date::now() - task_start).abs() >= TASK_MS {
+                TimeoutFuture::new(0).await;
+                task_start = js_sys::Date::now();
+            }
+            match result {
+                Some(Err(problem)) if self.load_missing(&problem).await => simulation.set(start()),
+                Some(result) => return is_wanted().then_some(result),
+                None => {}
+            }
+        }
+        None
+    }
+
     /// Loads the missing code that has caused `problem`. Returns whether the failed call is worth repeating.
-    pub(super) async fn load_missing(self, problem: &SessionError) -> bool {
+    async fn load_missing(self, problem: &SessionError) -> bool {
         self.start_loading(&problem.lacks);
         for lack in &problem.lacks {
             if !self.load_protocol(*lack).await {
@@ -229,10 +255,13 @@ impl Loader {
         }
     }
 
-    /// Loads and registers a protocol, or the observations. Returns false if the download fails.
+    /// Loads and registers a protocol, the observations or the comparisons. Returns false if the download fails.
     async fn load_protocol(self, lack: MissingCode) -> bool {
         if lack == OBSERVATIONS {
             return (self.observations)().await.is_some();
+        }
+        if lack == COMPARISONS {
+            return (self.page)(Page::Comparison).await.is_some();
         }
         let (MissingCode::Spec(id) | MissingCode::Answers(id)) = lack;
         let Some((spec, answers)) = (self.protocol)(id).await else { return false };
@@ -243,17 +272,19 @@ impl Loader {
 }
 
 /// Opens the run that a URL fragment names. Without the library, only gallery scenarios can be opened.
-pub(crate) fn open_fragment(fragment: &str, library: Option<Library>) -> Result<Opened, SessionError> {
+pub(crate) fn open_fragment(fragment: &str, library: Option<Library>) -> Opening {
+    let fragment = fragment.to_owned();
     match library {
         Some(library) => (library.open)(fragment),
-        None if needs_full_open(fragment) => Err(download_failed()),
-        None => open_gallery(fragment),
+        None => Box::pin(async move {
+            if needs_full_open(&fragment) { Err(download_failed()) } else { open_gallery(&fragment).await }
+        }),
     }
 }
 
 /// Opens the run of the current URL, from local storage if it was saved there.
-pub(crate) fn restore_fragment(fragment: &str, library: Option<Library>) -> Result<Opened, SessionError> {
-    library.map_or_else(|| open_fragment(fragment, None), |library| (library.restore)(fragment))
+pub(crate) fn restore_fragment(fragment: &str, library: Option<Library>) -> Opening {
+    library.map_or_else(|| open_fragment(fragment, None), |library| (library.restore)(fragment.to_owned()))
 }
 
 /// Returns the problem that is shown when a download fails.

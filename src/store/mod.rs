@@ -45,6 +45,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 use wasm_bindgen_futures::spawn_local;
 
+pub(crate) use opening::RunRequest;
 pub(crate) use panel::Panel;
 pub(crate) use view::{Dialog, Layout, Notice, NoticeKind, SPEEDS, View, ViewChange};
 
@@ -340,6 +341,11 @@ impl Store {
         self.0.settings_listeners.notify(());
         self.0.clock.pace().reset();
         self.request_frame();
+    }
+
+    /// Renders all components again, after strings have arrived.
+    pub(crate) fn render_again(&self) {
+        self.0.settings_listeners.notify(());
     }
 
     /// Returns a handle that does not keep the store alive.

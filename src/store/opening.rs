@@ -1,14 +1,38 @@
 //! Opening runs, and saving the current one to links and to the URL.
 
-use super::loader::{Library, open_fragment, restore_fragment};
+use super::downloads::start_now;
+use super::loader::{Library, Opening, open_fragment, restore_fragment};
 use super::{Dialog, Mode, Notice, NoticeKind, Panel, Store, View, ViewChange};
 use crate::browser::url;
 use crate::browser::url::AddressBar;
 use consistory_session::{
-    Opened, SessionError, TOUR, ViewState, loaded_spec, needs_full_open, open_text, question_of, with_viewer,
+    Opened, SessionError, Source, TOUR, ViewState, loaded_spec, needs_full_open, open_in_slices, question_of,
+    with_viewer,
 };
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
+
+/// A run to be opened.
+pub(crate) struct RunRequest {
+    /// The address or the text of the run, which both functions receive.
+    pub(crate) text: String,
+    pub(crate) start: fn(&str, Option<Library>) -> Opening,
+    pub(crate) show: fn(&Store, Opened, &str),
+}
+
+impl RunRequest {
+    /// Requests the run or the comparison that a text in the scenario language describes.
+    pub(crate) fn of_text(text: String) -> Self {
+        fn start(text: &str, _: Option<Library>) -> Opening {
+            let text = text.to_owned();
+            Box::pin(async move { open_in_slices(Source::Text(&text)).await })
+        }
+        Self { text, start, show: |store, opened, _| store.show_run(opened) }
+    }
+}
+
+/// Receives the result of a [`RunRequest`].
+type Done = Box<dyn FnOnce(&Store, Result<(), SessionError>)>;
 
 impl Store {
     /// Returns whether this is the store of one run in a comparison.
@@ -18,54 +42,55 @@ impl Store {
 
     /// Opens the run that a URL fragment names. On failure, shows a notice and keeps the current run.
     pub(crate) fn open(&self, fragment: &str) {
-        let awaits_library = needs_full_open(fragment) && !self.has_library();
-        let store = self.clone();
-        let fragment = fragment.to_owned();
-        let open = move || {
-            let requested = fragment.clone();
-            store.open_when_loaded(
-                move |store| store.try_open(&requested),
-                |store, opened| {
-                    if let Err(problem) = opened {
-                        store.report_unopened(fragment, problem);
-                    }
-                },
-            );
-        };
-        if awaits_library {
-            let store = self.clone();
-            spawn_local(async move {
-                store.load_library().await;
-                open();
-            });
-        } else {
-            open();
-        }
+        let requested = fragment.to_owned();
+        self.open_address(fragment, move |store, opened| {
+            if let Err(problem) = opened {
+                store.report_unopened(requested, problem);
+            }
+        });
     }
 
-    /// Calls `open` once the protocols that it needs are loaded, and passes the result to `done`. A later request
-    /// supersedes one that is still loading.
-    pub(crate) fn open_when_loaded(
-        &self,
-        open: impl Fn(&Self) -> Result<(), SessionError> + 'static,
-        done: impl FnOnce(&Self, Result<(), SessionError>) + 'static,
-    ) {
-        let request = self.supersede_open_requests();
-        match open(self) {
-            Err(problem) if !problem.lacks.is_empty() => {
-                let store = self.clone();
-                let notice_timer = store.show_loading_soon();
-                spawn_local(async move {
-                    let is_latest = || store.0.open_requests.get() == request;
-                    let opened =
-                        store.loader().with_protocols(|| if is_latest() { open(&store) } else { Ok(()) }).await;
-                    drop(notice_timer);
-                    store.dismiss_notice(NoticeKind::Loading);
-                    done(&store, if is_latest() { opened } else { Ok(()) });
-                });
-            }
-            opened => done(self, opened),
+    /// Opens the run or the page that a URL fragment names, and passes the result to `done`.
+    pub(crate) fn open_address(&self, fragment: &str, done: impl FnOnce(&Self, Result<(), SessionError>) + 'static) {
+        let fragment = fragment.to_owned();
+        if url::is_course(&fragment) {
+            self.open_course(&fragment, true);
+            return done(self, Ok(()));
         }
+        if url::is_lab(&fragment) {
+            self.supersede_open_requests();
+            self.update_view(ViewChange::Lab(fragment));
+            return done(self, Ok(()));
+        }
+        self.open_run(RunRequest { text: fragment, start: open_fragment, show: Self::show_addressed }, Box::new(done));
+    }
+
+    fn show_addressed(&self, opened: Opened, fragment: &str) {
+        self.push_run(opened, fragment);
+        self.update_view(ViewChange::Play(self.should_autoplay(fragment)));
+    }
+
+    /// Starts a run or a comparison from scenario text, and passes the result to `done`.
+    pub(crate) fn open_text(&self, text: String, done: impl FnOnce(&Self, Result<(), SessionError>) + 'static) {
+        self.open_run(RunRequest::of_text(text), Box::new(done));
+    }
+
+    /// Opens a run in slices, after downloading the code that it needs. A later request supersedes one that has not
+    /// finished, which then counts as a success.
+    pub(crate) fn open_run(&self, RunRequest { text, start, show }: RunRequest, done: Done) {
+        let (store, request) = (self.clone(), self.supersede_open_requests());
+        start_now(Box::pin(async move {
+            let notice_timer = store.show_loading_soon();
+            // Only the address of a gallery scenario opens without the library.
+            if needs_full_open(&text) {
+                store.load_library().await;
+            }
+            let is_latest = || store.0.open_requests.get() == request;
+            let opened = store.loader().in_slices(|| start(&text, store.library()), &is_latest).await;
+            drop(notice_timer);
+            store.dismiss_notice(NoticeKind::Loading);
+            done(&store, opened.map_or(Ok(()), |opened| opened.map(|opened| show(&store, opened, &text))));
+        }));
     }
 
     /// Cancels what is still being opened, and returns the number of the new request.
@@ -84,21 +109,6 @@ impl Store {
         }
     }
 
-    /// Opens the run that a URL fragment names. Its protocol must already be loaded.
-    pub(crate) fn try_open(&self, fragment: &str) -> Result<(), SessionError> {
-        if url::is_course(fragment) {
-            self.open_course(fragment, true);
-            return Ok(());
-        }
-        if url::is_lab(fragment) {
-            self.update_view(ViewChange::Lab(fragment.to_owned()));
-            return Ok(());
-        }
-        self.push_run(open_fragment(fragment, self.library())?, fragment);
-        self.update_view(ViewChange::Play(self.should_autoplay(fragment)));
-        Ok(())
-    }
-
     /// Opens the run of the current URL, with whatever was saved beside it. On failure, shows a notice and writes
     /// the current run back into the URL.
     pub(crate) fn open_current_url(&self) {
@@ -114,12 +124,11 @@ impl Store {
                 store.load_library().await;
             }
             let notice_timer = store.show_loading_soon();
-            let opened = store.loader().with_protocols(|| restore_fragment(&fragment, store.library())).await;
+            let is_current = || url::fragment() == fragment && url::names_run();
+            let opened = store.loader().in_slices(|| restore_fragment(&fragment, store.library()), &is_current).await;
             drop(notice_timer);
             store.dismiss_notice(NoticeKind::Loading);
-            if url::fragment() != fragment || !url::names_run() {
-                return;
-            }
+            let Some(opened) = opened else { return };
             // Any earlier, and autosave would overwrite the URL with the run that is still shown.
             store.0.address.read();
             if store.read_view(|view| view.dialog.is_some_and(Dialog::is_page)) {
@@ -215,12 +224,6 @@ impl Store {
         !self.settings().reduced_motion && !url::is_autoplay_off()
     }
 
-    /// Starts a run or a comparison from scenario text. Its protocols must already be loaded.
-    pub(crate) fn try_scenario(&self, text: &str) -> Result<(), SessionError> {
-        self.show_run(open_text(text)?);
-        Ok(())
-    }
-
     /// Switches to a run that no URL fragment names, and writes its link into the URL.
     pub(crate) fn show_run(&self, opened: Opened) {
         self.push_run(opened, "#");
@@ -244,7 +247,7 @@ impl Store {
         }
         // Lazily loaded components query more of the protocol than the cluster view does.
         self.loader().prefetch(&[self.read(|session| session.protocol())]);
-        let library = self.loader().load_library().await;
+        let library = (self.loader().library)().await;
         let is_known =
             self.loader().with_protocols(|| loaded_spec(self.read(|session| session.protocol()))).await.is_ok();
         // A concurrent call may have succeeded while this one failed.

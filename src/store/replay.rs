@@ -4,15 +4,10 @@ use super::{Store, ViewChange};
 use consistory_kernel::BranchId;
 use consistory_scene::Text;
 use consistory_session::causes::Counterfactual;
-use consistory_session::what_if::{Actions, Changes, Position, Replayed, next_slice};
+use consistory_session::what_if::{Actions, Changes, Position, Replayed};
 use consistory_session::{LiveRun, Opened, Session, SessionError, ViewState};
-use gloo_timers::future::TimeoutFuture;
-use std::pin::pin;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
-
-/// How long a simulation may keep the browser from painting and handling input, in milliseconds.
-const TASK_MS: f64 = 30.0;
 
 /// What the store knows about replays.
 #[derive(Default)]
@@ -153,7 +148,7 @@ impl Store {
             self.replay_to_result(&old.actions, &changes, &is_wanted).await
         } else {
             let Some(position) = self.read_run(Position::of) else { return };
-            self.in_background(|| old.actions.replay(&changes, position), &is_wanted).await
+            self.loader().in_slices(|| old.actions.replay(&changes, position), &is_wanted).await
         };
         let Some(result) = result else { return };
         self.0.replays.borrow_mut().pending = None;
@@ -177,38 +172,14 @@ impl Store {
         is_wanted: &dyn Fn() -> bool,
     ) -> Option<Result<Replayed, SessionError>> {
         let end = self.read_run(|run| actions.end(run))?;
-        self.in_background(|| actions.replay_to_result(changes, end), is_wanted).await
-    }
-
-    /// Executes a replay in short tasks, and returns `None` once it is no longer wanted. If the replay fails for lack
-    /// of code that is loaded on demand, that code is downloaded and the replay starts again.
-    pub(crate) async fn in_background<T, F: Future<Output = Result<T, SessionError>>>(
-        &self,
-        start: impl Fn() -> F,
-        is_wanted: &dyn Fn() -> bool,
-    ) -> Option<F::Output> {
-        let mut simulation = pin!(start());
-        let mut task_start = js_sys::Date::now();
-        while is_wanted() {
-            match next_slice(simulation.as_mut()) {
-                Some(Err(problem)) if self.loader().load_missing(&problem).await => simulation.set(start()),
-                Some(result) => return is_wanted().then_some(result),
-                // The elapsed time is negative if the system's clock has been set back, hence the `abs`.
-                None if (js_sys::Date::now() - task_start).abs() >= TASK_MS => {
-                    TimeoutFuture::new(0).await;
-                    task_start = js_sys::Date::now();
-                }
-                None => {}
-            }
-        }
-        None
+        self.loader().in_slices(|| actions.replay_to_result(changes, end), is_wanted).await
     }
 
     /// Replaces the run with the variation that has tested a cause. Undo returns to the run.
     pub(crate) fn show_counterfactual(&self, variation: Rc<Counterfactual>) {
         let (store, version) = (self.clone(), self.version());
         spawn_local(async move {
-            let result = store.in_background(|| variation.replay(), &|| store.version() == version).await;
+            let result = store.loader().in_slices(|| variation.replay(), &|| store.version() == version).await;
             match result.map(|result| store.check_guard(None).and(result)) {
                 Some(Ok(Some(replay))) => store.swap_undoably(Box::new(replay.run), None),
                 Some(Err(problem)) => store.show_problem(problem),

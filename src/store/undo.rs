@@ -4,6 +4,7 @@ use super::replay::Variation;
 use super::viewer::Viewer;
 use super::{Store, ViewChange};
 use consistory_session::sandbox::Checkpoint;
+use consistory_session::scenario::slices::complete;
 use consistory_session::{Direction, Opened, Session};
 
 /// The number of changes that can be undone.
@@ -210,14 +211,16 @@ impl Store {
             Some(State::Run(run)) => {
                 let session = match run.content {
                     Content::Open(session) => session,
-                    Content::Encoded(ref text) => match self.library().map(|library| (library.decode)(text)) {
-                        Some(Ok(opened)) => opened.session,
-                        failure => {
-                            // The states beneath it belong to that run, so it must stay.
-                            self.0.undo.borrow_mut().stack(direction).push(State::Run(run));
-                            return failure.and_then(Result::err).map_or((), |problem| self.show_problem(problem));
+                    Content::Encoded(ref text) => {
+                        match self.library().map(|library| complete((library.decode)(text.clone()))) {
+                            Some(Ok(opened)) => opened.session,
+                            failure => {
+                                // The states beneath it belong to that run, so it must stay.
+                                self.0.undo.borrow_mut().stack(direction).push(State::Run(run));
+                                return failure.and_then(Result::err).map_or((), |problem| self.show_problem(problem));
+                            }
                         }
-                    },
+                    }
                 };
                 if run.variation.is_none() {
                     self.update_view(ViewChange::Play(false));

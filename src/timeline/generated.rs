@@ -5,13 +5,12 @@ use super::narration::{last_step_virtual_duration, next_button};
 use crate::store::Store;
 use crate::store::loader::GeneratedCaption;
 use consistory_kernel::{PlayMode, ProcessId};
-use consistory_protocols::words::RULES;
 use consistory_scene::diagram::Diagram;
 use consistory_scene::figure::Annotations;
 use consistory_scene::{Arg, Text, text};
 use consistory_session::causes::{parse_subject, violation_figure};
 use consistory_session::narration::{ChangeKind, Present, Step};
-use consistory_session::{Direction, LiveRun, Selection, register_words};
+use consistory_session::{Direction, LiveRun, Selection};
 use yew::prelude::*;
 
 /// Returns the caption at the cursor, which is usually the text of the latest step.
@@ -148,7 +147,6 @@ pub(crate) fn annotations(store: &Store) -> Option<Annotations> {
 pub(crate) fn violation_diagram(store: &Store, diagram: &Diagram) -> Option<Diagram> {
     let is_unwritten = store.read(|session| session.current_step()).is_none();
     (is_unwritten && store.is_standalone_run() && store.may_ask_why()).then_some(())?;
-    register_words(RULES);
     store.read_run(|run| violation_figure(run, diagram))?
 }
 

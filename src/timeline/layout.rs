@@ -84,10 +84,18 @@ pub(crate) fn snap(time: Time, steps: &[Time], span: Time, width: u32) -> Time {
     nearest.filter(|step| x_of(step.abs_diff(time), span, width) <= SNAP_PX).unwrap_or(time)
 }
 
-/// Returns the radius of a step's dot on a track of `width` pixels. Dots that are close together are smaller.
-pub(crate) fn dot_radius(time: Time, steps: &[Time], span: Time, width: u32) -> u32 {
-    let nearest = steps.iter().filter(|step| **step != time).map(|step| step.abs_diff(time)).min();
-    (x_of(nearest.unwrap_or(span), span, width).saturating_sub(1) / 2).clamp(2, 5)
+/// Returns the time and the radius of a dot for each of the sorted `steps`, on a track of `width` pixels. Dots that are
+/// close together are smaller. Steps that are less than a pixel apart share a dot.
+pub(crate) fn dots(steps: &[Time], span: Time, width: u32) -> Vec<(Time, u32)> {
+    let distance = |one: Time, other: Time| x_of(one.abs_diff(other), span, width);
+    let mut times = steps.to_vec();
+    times.dedup_by(|time, previous| distance(*time, *previous) == 0);
+    let dot = |(index, time): (usize, &Time)| {
+        let neighbours = [index.wrapping_sub(1), index + 1].map(|other| times.get(other));
+        let gap = neighbours.into_iter().flatten().map(|other| distance(*time, *other)).min();
+        (*time, (gap.unwrap_or(width).saturating_sub(1) / 2).clamp(2, 5))
+    };
+    times.iter().enumerate().map(dot).collect()
 }
 
 /// Returns whether a kind of mark is always on the track: faults and violations are.
@@ -181,7 +189,7 @@ pub(crate) fn cluster(
 #[cfg(test)]
 mod tests {
     use super::{
-        NARRATED_SPAN_MIN, SPAN_MIN, cluster, dot_radius, percent, scaled_position, snap, span, ticks, time_at, x_of,
+        NARRATED_SPAN_MIN, SPAN_MIN, cluster, dots, percent, scaled_position, snap, span, ticks, time_at, x_of,
     };
     use consistory_kernel::{MS, StepId, Time};
     use consistory_scene::{MarkKind, Text, TimelineMark};
@@ -208,7 +216,14 @@ mod tests {
     #[test]
     fn close_dots_are_smaller() {
         let steps = [100, 200, 208, 300, 301];
-        assert_eq!(steps.map(|time| dot_radius(time, &steps, 1_000, 1_000)), [5, 3, 3, 2, 2]);
+        let radii: Vec<u32> = dots(&steps, 1_000, 1_000).into_iter().map(|(_, radius)| radius).collect();
+        assert_eq!(radii, [5, 3, 3, 2, 2]);
+    }
+
+    #[test]
+    fn a_long_run_has_at_most_one_dot_in_each_pixel() {
+        let steps: Vec<Time> = (0..10_000).collect();
+        assert_eq!(dots(&steps, 10_000, 500).len(), 500);
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! The track: the term bands, the steps, the marks and the playhead, and on request the axis.
 
 use super::layout::{
-    NARRATED_SPAN_MIN, SPAN_MIN, cluster, dot_radius, is_trouble, percent, scaled_position, span, ticks, x_of,
+    NARRATED_SPAN_MIN, SPAN_MIN, cluster, dots, is_trouble, percent, scaled_position, span, ticks, x_of,
 };
 use super::marks::{marks, symbols};
 use super::scrubber::{Drag, scrubber};
@@ -189,11 +189,10 @@ impl LayerBuilder<'_> {
             let troubles: Vec<_> = self.timeline.marks.iter().filter(|mark| is_trouble(mark.kind)).cloned().collect();
             let marks = symbols(&cluster(&troubles, self.span, self.width, |_| String::new()), self.span);
             let steps = self.steps.clone().unwrap_or_else(|| step_times(self.store, self.span));
-            let dot = |time: &Time| {
-                let radius = dot_radius(*time, &steps, self.span, self.width).to_string();
-                html! { <circle cx={percent(scaled_position(*time, self.span))} cy="50%" r={radius} /> }
+            let dot = |(time, radius): (Time, u32)| {
+                html! { <circle cx={percent(scaled_position(time, self.span))} cy="50%" r={radius.to_string()} /> }
             };
-            let guides = svg_layer("step-dots", steps.iter().map(dot).collect());
+            let guides = svg_layer("step-dots", dots(&steps, self.span, self.width).into_iter().map(dot).collect());
             return Layers { marks, bands, guides, labels: Html::default(), steps };
         }
         let clusters = cluster(&self.timeline.marks, self.span, self.width, |mark| self.store.text(&mark.label));

@@ -19,7 +19,6 @@ use std::sync::Once;
 pub(crate) fn install(once: &Once, words: &[Words], style_sheet: &str) {
     once.call_once(|| {
         words.iter().copied().for_each(register_words);
-        // Fails only in browsers that are too old to start the page.
-        let _ = stylesheets::adopt(style_sheet);
+        stylesheets::install(style_sheet);
     });
 }

@@ -17,7 +17,7 @@ pub static ON_DEMAND: Registry = Registry {
 /// Links every protocol and translation, and makes them known to sessions.
 pub fn install() {
     static ALL: Registry =
-        Registry { linked: SPECS, words: &[words::WORDS, words::GALLERY, words::RULES], ..ON_DEMAND };
+        Registry { linked: SPECS, words: &[words::WORDS, words::EXPLANATIONS, words::GALLERY], ..ON_DEMAND };
     ALL.install();
 }
 

@@ -192,13 +192,18 @@ fn outdated(text: &str) -> Vec<String> {
 
 /// Returns the key of the rule that a mutant disables.
 fn rule_key(description: &str) -> Option<&'static str> {
-    words::RULES.en.entries().map(|(key, _)| key).find(|key| key.strip_suffix(".rule") == Some(description))
+    let tables = SPECS.iter().flat_map(|spec| spec.words).chain([&words::EXPLANATIONS]);
+    let mut keys = tables.flat_map(|words| words.en.entries()).map(|(key, _)| key);
+    keys.find(|key| key.strip_suffix(".rule") == Some(description))
 }
 
 /// Looks a key up in all compiled tables.
 fn template(language: &str, key: &str) -> Option<&'static str> {
     let own = SPECS.iter().flat_map(|spec| spec.words);
-    [words::WORDS, words::GALLERY, words::RULES].iter().chain(own).find_map(|words| words.template(language, key))
+    [words::WORDS, words::EXPLANATIONS, words::GALLERY]
+        .iter()
+        .chain(own)
+        .find_map(|words| words.template(language, key))
 }
 
 fn crates() -> PathBuf {
@@ -352,12 +357,11 @@ fn the_course_defines_exactly_the_keys_that_it_uses() {
 
 #[test]
 fn every_mutant_states_the_rule_that_it_disables() {
-    for (spec, mutant) in SPECS.iter().flat_map(|spec| spec.mutants.iter().map(move |mutant| (spec, mutant))) {
+    for mutant in SPECS.iter().flat_map(|spec| spec.mutants) {
         let key = rule_key(mutant.says).unwrap_or_else(|| panic!("{}.rule is not defined", mutant.says));
         for language in LANGUAGES {
             assert_ne!(template(language, key), template(language, mutant.says), "{key}");
-            let mut downloaded = spec.words.iter().chain([&words::WORDS]);
-            assert!(downloaded.all(|words| words.template(language, key).is_none()), "{key} is loaded too early");
+            assert!(words::WORDS.template(language, key).is_none(), "{key} is in the first load");
         }
     }
 }

@@ -6,19 +6,20 @@ use std::path::{Path, PathBuf};
 
 fn main() -> Result<(), Box<dyn Error>> {
     let out = PathBuf::from(std::env::var("OUT_DIR")?);
-    // Only the first file is part of the page's first load.
+    // The page has the first file in its first load, and downloads the next four with its captions.
     let files = [
         "src/words/words.yml",
-        "src/words/comparison/words.yml",
-        "src/words/analysis/words.yml",
-        "src/words/export/words.yml",
         "src/words/link/words.yml",
         "src/words/live/words.yml",
         "src/words/steps/words.yml",
         "src/words/what_if/words.yml",
+        "src/words/comparison/words.yml",
+        "src/words/analysis/words.yml",
+        "src/words/export/words.yml",
     ];
     consistory_words::compile(&files, &out.join("words.rs"))?;
     consistory_words::compile(&files[..1], &out.join("startup_words.rs"))?;
+    consistory_words::compile(&files[1..5], &out.join("run_words.rs"))?;
     consistory_words::compile(&["src/words/analysis/words.yml"], &out.join("analysis.rs"))?;
     consistory_words::compile(&["src/guide/words.yml"], &out.join("guide.rs"))?;
     consistory_words::compile(&["src/node_view/words.yml"], &out.join("node_view.rs"))?;

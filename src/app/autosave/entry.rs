@@ -5,7 +5,9 @@ use crate::browser::url;
 use crate::store::Store;
 use consistory_scene::Text;
 use consistory_session::comparison::Comparison;
-use consistory_session::{Opened, Session, SessionError, ViewState, codec, open, open_saved, open_text};
+use consistory_session::{
+    Opened, Session, SessionError, Source, ViewState, codec, open_in_slices, open_saved_in_slices,
+};
 
 /// What a history entry holds besides its URL.
 #[derive(Debug, PartialEq, Eq)]
@@ -45,20 +47,20 @@ impl HistoryEntry {
 
 /// Opens the run that a URL fragment names, with what its history entry or local storage adds. If something was saved
 /// and cannot be opened, the result has a notice that says so.
-pub(crate) fn restore(fragment: &str) -> Result<Opened, SessionError> {
+pub(crate) async fn restore(fragment: &str) -> Result<Opened, SessionError> {
     let saved = if let Some(state) = url::history_state() {
-        open_state(&state)
+        open_state(&state).await
     } else {
         // A bookmark has no history state, so an edited run is also looked up by its link.
         let stored = fragment.starts_with("#/s/").then(|| stored_runs::find(&stored_runs::key_of(fragment)));
-        let Some(text) = stored.flatten() else { return open(fragment) };
-        Some(decode(&text))
+        let Some(text) = stored.flatten() else { return open(fragment).await };
+        Some(decode(&text).await)
     };
     match saved {
         Some(Ok(opened)) => Ok(opened),
         Some(Err(problem)) if !problem.lacks.is_empty() => Err(problem),
         Some(Err(_)) | None => {
-            let mut opened = open(fragment)?;
+            let mut opened = open(fragment).await?;
             // A link that replays differently says so itself, and that is why the saved run did not open.
             opened.notice.get_or_insert_with(|| SessionError::new(Text::key("kept.missing")));
             Ok(opened)
@@ -66,10 +68,19 @@ pub(crate) fn restore(fragment: &str) -> Result<Opened, SessionError> {
     }
 }
 
-fn open_state(state: &str) -> Option<Result<Opened, SessionError>> {
-    let run = state.strip_prefix(RUN).map(open_saved);
-    run.or_else(|| state.strip_prefix(COMPARISON).map(open_text))
-        .or_else(|| stored_runs::find(state).as_deref().map(decode))
+/// Opens the run or the comparison that a URL fragment names.
+pub(crate) async fn open(fragment: &str) -> Result<Opened, SessionError> {
+    open_in_slices(Source::Address(fragment)).await
+}
+
+async fn open_state(state: &str) -> Option<Result<Opened, SessionError>> {
+    if let Some(run) = state.strip_prefix(RUN) {
+        return Some(open_saved_in_slices(run).await);
+    }
+    if let Some(comparison) = state.strip_prefix(COMPARISON) {
+        return Some(open_in_slices(Source::Text(comparison)).await);
+    }
+    Some(decode(&stored_runs::find(state)?).await)
 }
 
 /// Encodes a run with all its branches, or a comparison. Returns `None` for a run that is too large.
@@ -84,12 +95,12 @@ pub(crate) fn encode(session: &dyn Session) -> Option<String> {
 }
 
 /// Opens the result of [`encode`], or a text from local storage. Version 1 stored a long comparison as its link.
-pub(crate) fn decode(text: &str) -> Result<Opened, SessionError> {
+pub(crate) async fn decode(text: &str) -> Result<Opened, SessionError> {
     if text.contains('\n') {
-        open_text(text)
+        open_in_slices(Source::Text(text)).await
     } else if text.starts_with('#') {
-        open(text)
+        open(text).await
     } else {
-        open_saved(text)
+        open_saved_in_slices(text).await
     }
 }

@@ -5,7 +5,7 @@
 mod entry;
 mod stored_runs;
 
-pub(crate) use entry::{decode, encode, restore};
+pub(crate) use entry::{decode, encode, open, restore};
 
 use crate::browser::url::{self, WriteError};
 use crate::i18n::count;

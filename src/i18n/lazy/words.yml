@@ -1,10 +1,3 @@
-
-caption.break: { en: "Goal: violate “%{name}”", zh: "目标：违反“%{name}”" }
-caption.broken: { en: "Goal reached: “%{name}” is violated", zh: "目标达成：已违反“%{name}”" }
-caption.goal: { en: "Goal: %{name}", zh: "目标：%{name}" }
-caption.reached: { en: "Goal reached: %{name}", zh: "目标达成：%{name}" }
-caption.unknown: { en: "This run has no goal “%{goal}”. Available goals: %{known}.", zh: "此次模拟没有名为“%{goal}”的目标。可用的有：%{known}。" }
-
 board.caption: { en: "State of each node", zh: "各节点的状态" }
 board.empty: { en: "No data yet.", zh: "暂无数据。" }
 board.more-columns: { en: "Columns not shown: %{count}.", zh: "未列出的列：%{count} 个。" }
@@ -15,13 +8,11 @@ crowd.flows-say: { en: "Messages in flight: %{count}. Arrows show traffic betwee
 crowd.sampled: { en: "Showing %{shown} of %{total} nodes: those that clients contact and some that are not running. Select a node to add the path by which it was informed.", zh: "仅显示 %{total} 个节点中的 %{shown} 个：客户端访问的节点，以及部分未运行的节点。选中一个节点，可加入消息传播到它的路径。" }
 crowd.aspect: { en: "Colour by", zh: "着色依据" }
 crowd.all: { en: "Show all", zh: "显示全部" }
-crowd.curve: { en: "%{what}: %{count} of %{total}", zh: "%{what}：%{total} 个中有 %{count} 个" }
 crowd.find: { en: "Find a node", zh: "查找节点" }
 crowd.look: { en: "Current state", zh: "当前状态" }
 crowd.nearer: { en: "Magnify", zh: "放大" }
 crowd.nobody: { en: "No node selected", zh: "未选中任何节点" }
 crowd.node: { en: "%{node}: %{what}", zh: "%{node}：%{what}" }
-crowd.theory: { en: "dashed: theoretical", zh: "虚线：理论值" }
 crowd.walk: { en: "Nodes; use the arrow keys to move between them", zh: "节点；用方向键逐个移动" }
 dialog.close: { en: "Close", zh: "关闭" }
 dialog.copied: { en: "Copied.", zh: "已复制。" }
@@ -148,18 +139,8 @@ history.no-clients: { en: "This run has no clients.", zh: "此次模拟没有客
 history.operation: { en: "Operation", zh: "操作" }
 history.state: { en: "Status", zh: "状态" }
 history.time: { en: "Start – end", zh: "起止时间" }
-kept.long-lost: { en: "This run is too long for a URL (%{count} characters) and too large to keep in the browser. Reloading the page loses it. Use “Share link” to copy the whole run as text.", zh: "此次模拟过长，无法放入网址（%{count} 个字符），也无法保存在浏览器中：重新加载页面后将会丢失。可在“分享链接”中复制完整文本。" }
-kept.long: { en: "This run is too long for a URL (%{count} characters). This tab keeps it, even after a reload, but a bookmark or a copied URL does not. Use “Share link” to copy the whole run as text.", zh: "此次模拟过长，无法放入网址（%{count} 个字符）。本标签页会保留它（重新加载后也是），但书签或复制的网址不会。可在“分享链接”中复制完整文本。" }
-kept.branches-lost: { en: "This run's branches are too large to keep in the browser. After a reload, only the current branch remains.", zh: "此次模拟的分支过大，无法保存在浏览器中。重新加载后只会保留当前分支。" }
-kept.tab-only: { en: "Browser storage is full or unavailable, so the other branches are kept only in this tab. A bookmark or a new tab opens only the current branch.", zh: "浏览器存储已满或不可用，其他分支只保留在本标签页中。书签或新标签页只能打开当前分支。" }
-kept.refused: { en: "The browser did not let the page update its URL, so reloading may lose your latest changes. Use “Share link” to keep them.", zh: "浏览器不允许本页更新网址，重新加载后最近的更改可能丢失。请使用“分享链接”保存。" }
-kept.missing: { en: "The saved copy of this run is missing or cannot be read, so only its URL was opened. Other branches, and anything that was too long for the URL, are not restored.", zh: "此次模拟的已存副本丢失或无法读取，因此只打开了网址中的内容。其他分支以及网址容纳不下的部分未能恢复。" }
-embed.too-long: { en: "The message is too long: a text has at most 256 KiB.", zh: "消息过长：文本最多 256 KiB。" }
-embed.busy: { en: "Too many messages arrived while a run was loading. Wait for the response to “load” or “scenario” first.", zh: "加载模拟期间收到的消息过多。请先等待 load 或 scenario 的响应。" }
 share.png-as-svg: { en: "The picture was saved as SVG: it is too large for a PNG, or this site does not allow creating one.", zh: "图片已保存为 SVG：它过大，无法生成 PNG，或本站不允许生成 PNG。" }
 share.branch: { en: "The link contains branch %{number} of %{count}: %{label}. It does not contain the other branches.", zh: "链接包含第 %{number} 个分支（共 %{count} 个）：%{label}。链接不包含其余分支。" }
-request.next-short: { en: "Next request", zh: "下一个请求" }
-request.next: { en: "Send: %{request}", zh: "发送：%{request}" }
 request.any: { en: "the client's choice", zh: "由客户端选择" }
 request.client: { en: "Client", zh: "客户端" }
 request.examples: { en: "Examples", zh: "示例" }
@@ -232,7 +213,6 @@ status.paused: { en: "Paused", zh: "已暂停" }
 status.up: { en: "Running", zh: "运行中" }
 unit.milliseconds: { en: "ms", zh: "毫秒" }
 unit.percent: { en: "%", zh: "%" }
-
 
 # Verdicts
 verdict.title: { en: "Consistency models", zh: "一致性模型" }
@@ -686,12 +666,6 @@ own.logs: { en: "Sends and polls: %{verdict} (%{summary}).", zh: "发送与拉�
 subject.logs: { en: "logs with offsets", zh: "带偏移量的日志" }
 subject.unique-ids: { en: "unique ids", zh: "唯一 ID" }
 
-# Screen reader announcements
-announce.acts: { en: "%{node}: %{role}.", zh: "%{node}：%{role}。" }
-announce.broken: { en: "Violated: %{property}.", zh: "被违反：%{property}。" }
-announce.committed: { en: "Committed up to entry %{entry}: %{what}.", zh: "已提交到条目 %{entry}：%{what}。" }
-announce.leads: { en: "%{node}: %{role}, %{badge}.", zh: "%{node}：%{role}，%{badge}。" }
-
 sources.title: { en: "Sources: %{works}", zh: "出处：%{works}" }
 
 # Legend
@@ -773,25 +747,20 @@ matrix.record: { en: "%{index}: %{title}", zh: "%{index}：%{title}" }
 matrix.stable: { en: "on disk", zh: "已落盘" }
 matrix.uncommitted: { en: "not committed", zh: "未提交" }
 matrix.volatile: { en: "not on disk yet", zh: "尚未落盘" }
-safety.all-hold: { en: "Properties hold", zh: "性质均成立" }
 safety.always: { en: "Safety", zh: "安全性" }
 safety.broken-at: { en: "Violated at %{time} by %{nodes}.", zh: "于 %{time} 被 %{nodes} 违反。" }
 safety.broken: { en: "Violated at %{time}.", zh: "于 %{time} 被违反。" }
 safety.by-design: { en: "violated by design", zh: "按设计不保证" }
 safety.empty: { en: "This run has no properties to check.", zh: "此次模拟没有可检查的性质。" }
 safety.eventually: { en: "Liveness", zh: "活性" }
-safety.failed: { en: "%{failed} properties failed", zh: "%{failed} 项性质未通过" }
-safety.one-failed: { en: "%{property}: violated", zh: "%{property}：被违反" }
 safety.go: { en: "Go to the violation", zh: "跳转到违反之处" }
 safety.happened: { en: "observed", zh: "已发生" }
 safety.holds: { en: "holds", zh: "成立" }
 safety.never: { en: "not observed", zh: "未发生" }
-safety.none-failed: { en: "No violations", zh: "没有性质被违反" }
 safety.not-promised: { en: "not promised", zh: "不保证" }
 safety.not-yet: { en: "not yet", zh: "尚未" }
 safety.part: { en: "Consensus property: %{part}.", zh: "对应共识问题中的“%{part}”。" }
 safety.reached: { en: "reached", zh: "已达到" }
-safety.show-all: { en: "Show all properties", zh: "查看全部性质" }
 safety.sometimes: { en: "What can happen", zh: "可能发生的情况" }
 safety.source: { en: "Source: %{source}", zh: "出处：%{source}" }
 safety.title: { en: "Properties", zh: "性质" }
@@ -825,7 +794,6 @@ versus.cap.neither: { en: "Neither", zh: "两者皆无" }
 versus.cap.available: { en: "Available, not consistent", zh: "可用，但不一致" }
 versus.cap.figures: { en: "Responses: %{sides}. Latency during the partition: %{divided}; otherwise: %{calm}.", zh: "得到响应：%{sides}。分区时延迟：%{divided}；平时：%{calm}。" }
 versus.cap.terms: { en: "CAP as defined by Gilbert and Lynch (2002). Consistency: linearizability, as if there were a single copy. Availability: every request to a non-failed node receives a response. Partition: the network may lose any messages. No store guarantees both consistency and availability under partitions. One run can refute a guarantee but cannot prove it.", zh: "CAP 的定义依照 Gilbert 与 Lynch（2002）。一致性：线性一致性，如同只有一个副本。可用性：发往未故障节点的每个请求都得到响应。分区：网络可能丢失任意消息。没有存储系统能在分区时同时保证一致性和可用性。一次模拟只能推翻某项保证，不能证明它。" }
-crowd.curve-open: { en: "%{what}: %{count} (peak so far %{total})", zh: "%{what}：%{count}（目前峰值 %{total}）" }
 header.guide: { en: "Protocol guide", zh: "协议选型指南" }
 header.guide-says: { en: "Choose your requirements and compare the candidates.", zh: "选择需求，对比候选协议。" }
 request.clientless: { en: "This protocol has no clients. Inject faults or change parameters to affect its nodes.", zh: "此协议没有客户端。可通过注入故障或修改参数来影响节点。" }
@@ -886,9 +854,7 @@ what-if.good: { en: "No data loss or violation", zh: "未丢数据，未违反�
 what-if.not-yet: { en: "“%{property}” does not hold yet at the end", zh: "结束时“%{property}”尚未成立" }
 what-if.longer: { en: "Duration: %{time}", zh: "时长：%{time}" }
 what-if.one-seed: { en: "One run each, with seed %{seed}, for %{time} or more.", zh: "每行仅一次模拟：种子 %{seed}，时长至少 %{time}。" }
-what-if.paused: { en: "Replayed with the new setting. Press Play to see what follows.", zh: "已按新设置重放。点按“播放”查看后续。" }
 what-if.parameters: { en: "All parameters", zh: "全部参数" }
-what-if.redo: { en: "Redo", zh: "重做" }
 what-if.replayed: { en: "Replayed %{count} actions.", zh: "已重放 %{count} 个操作。" }
 what-if.replayed-one: { en: "Replayed 1 action.", zh: "已重放 1 个操作。" }
 what-if.replayed-run: { en: "Replayed the run.", zh: "已重放。" }
@@ -903,24 +869,11 @@ what-if.skipped: { en: "Actions that do not apply to this run", zh: "不适用�
 what-if.skipped-count: { en: "%{count} skipped", zh: "跳过 %{count} 个" }
 what-if.sweep: { en: "Sweep over many seeds", zh: "用多个种子扫描" }
 what-if.title: { en: "The same actions under…", zh: "同样的操作，不同的设置" }
-what-if.undo: { en: "Undo", zh: "撤销" }
 what-if.undone: { en: "Change undone.", zh: "已撤销更改。" }
-what-if.replaced: { en: "Your run was replaced.", zh: "你的模拟已被替换。" }
 
 # The user's own run
-actions.own: { en: "Your actions", zh: "你的操作" }
-actions.upcoming: { en: "Still to come", zh: "还将发生" }
-actions.more: { en: "%{count} more", zh: "另有 %{count} 个" }
-actions.remove: { en: "Remove %{action}", zh: "移除 %{action}" }
-actions.at: { en: "At %{time}: %{action}. Click to remove it.", zh: "%{time}：%{action}。点击可移除。" }
-actions.skipped: { en: "At %{time}: %{action}. This no longer applies.", zh: "%{time}：%{action}。此操作已不再适用。" }
-actions.drop-all: { en: "Remove all", zh: "全部移除" }
-actions.restore: { en: "Restore %{count} scenario actions", zh: "恢复场景的 %{count} 个操作" }
-actions.restore-one: { en: "Restore the scenario's “%{action}”", zh: "恢复场景中的“%{action}”" }
 draft.restore: { en: "Previous text", zh: "恢复之前的文本" }
 draft.unstored: { en: "This browser cannot store this text. Copy it before you reload or close the tab.", zh: "此浏览器无法保存这段文本。重新加载或关闭标签页前请先复制。" }
-caption.edit: { en: "Edit caption", zh: "编辑讲解" }
-caption.add: { en: "Add a step", zh: "添加一步" }
 caption.how: { en: "Each caption is a step of the animation. Type over any of them; the run's link and embed code keep them.", zh: "每条讲解是动画中的一步。可以直接改写任意一条，模拟的链接和嵌入代码会保留它们。" }
 caption.text: { en: "Caption at %{time}", zh: "%{time} 处的讲解" }
 caption.none: { en: "No step here. Type to add one.", zh: "此处没有步骤，输入文字即可添加。" }
@@ -930,27 +883,10 @@ caption.discard: { en: "Discard changes", zh: "放弃修改" }
 caption.keep-own: { en: "Keep only the steps that I have written", zh: "只保留我写的步骤" }
 caption.delete: { en: "Delete this step", zh: "删除这一步" }
 help.undo: { en: "Undo the last action; with Shift, redo it", zh: "撤销上一个操作；加 Shift 则重做" }
-reason.details: { en: "Details", zh: "详情" }
-reason.why: { en: "Why?", zh: "为什么？" }
-reason.show: { en: "Show", zh: "查看" }
-reason.replaying: { en: "Replaying the run…", zh: "正在重放……" }
-reason.close: { en: "Close", zh: "关闭" }
 request.queued: { en: "%{client} is still waiting for a response, so this request will be queued.", zh: "%{client} 仍在等待响应，因此该请求将排入队列。" }
 request.new-client: { en: "Send from a new client", zh: "由新客户端发送" }
 request.new-client-beside: { en: "Send from a new client beside %{nodes}", zh: "由 %{nodes} 一侧的新客户端发送" }
 request.no-new-client: { en: "This run cannot get another client without changing its past. Use one of its clients, or set their number under Parameters.", zh: "此次模拟无法在不改变过去的前提下增加客户端。请使用现有的客户端，或在“参数”中设置客户端数量。" }
-story.earlier-step: { en: "At %{time}: %{step}", zh: "%{time}：%{step}" }
-
-# Free play, and play by hand
-story.skip: { en: "Skip ahead", zh: "快进" }
-story.pending: { en: "…", zh: "……" }
-hand.choices: { en: "Waiting messages and timers", zh: "等待中的消息和计时器" }
-hand.deliver: { en: "Deliver “%{message}” from %{from} to %{to}", zh: "投递 %{from} 发往 %{to} 的“%{message}”" }
-hand.drop: { en: "Drop “%{message}” from %{from} to %{to}", zh: "丢弃 %{from} 发往 %{to} 的“%{message}”" }
-hand.fire: { en: "Fire %{node}'s timer: %{timer}", zh: "触发 %{node} 的计时器：%{timer}" }
-hand.shortcuts: { en: "More shortcuts", zh: "更多快捷操作" }
-hand.step: { en: "Step %{number}", zh: "第 %{number} 步" }
-hand.steps: { en: "Steps", zh: "步骤" }
 
 # Sequence diagram
 sequence.empty: { en: "No message has arrived yet.", zh: "还没有消息到达。" }

@@ -9,8 +9,7 @@ use crate::ui::elements::row;
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::lazy::Listed;
 use consistory_catalog::{Article, Line, Listing, Section, TermLinker};
-use consistory_protocols::words::RULES;
-use consistory_session::{Topics, register_words, summary_of};
+use consistory_session::{Topics, summary_of};
 use listing::Pseudocode;
 use yew::prelude::*;
 
@@ -30,7 +29,6 @@ impl PartialEq for AlgorithmProps {
 #[component]
 pub(crate) fn Algorithm(props: &AlgorithmProps) -> Html {
     let store = &use_store(Watch::topics(Topics::PARAMETERS));
-    use_memo((), |()| register_words(RULES));
     let listed = use_context::<Listed>();
     let protocol = listed.map_or_else(|| store.read(|session| session.protocol()), |Listed(id)| id);
     let article = props.articles.iter().find(|article| article.protocol == protocol);

@@ -16,6 +16,7 @@ use consistory_session::analysis::models::Model;
 use consistory_session::analysis::small_history::SmallHistory;
 use consistory_session::analysis::verdicts::{ModelVerdict, Verdicts};
 use consistory_session::export::Wording;
+use consistory_session::words::Language;
 use gloo_timers::future::TimeoutFuture;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -73,7 +74,7 @@ pub(super) struct Import {
 /// Returns the state of the imported history, which outlives the checker.
 #[hook]
 pub(super) fn use_import() -> Import {
-    i18n::register_history_english();
+    use_memo((), |()| i18n::register(Language::English, i18n::HISTORY_FILES));
     let imported = use_state_eq(|| IMPORTED.with_borrow(Clone::clone));
     let import = Import { imported, first: use_state_eq(|| None), chosen: use_state_eq(|| None) };
     use_effect_with((), {

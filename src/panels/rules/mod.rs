@@ -10,17 +10,15 @@ use crate::store::replay::Trigger;
 use crate::ui::elements::{button, subtitle};
 use crate::ui::form::is_checked;
 use crate::ui::hooks::{Watch, state_setter, use_store};
-use consistory_protocols::words::RULES;
 use consistory_scene::text;
 use consistory_session::what_if::Changes;
-use consistory_session::{EditCommand, Rule, RuleState, Topics, register_words};
+use consistory_session::{EditCommand, Rule, RuleState, Topics};
 use yew::prelude::*;
 
 /// The protocol's rules, and the counterexample search with all rules as they are set.
 #[component]
 pub(crate) fn Rules() -> Html {
     let store = &use_store(Watch::topics(Topics::SCENE.and(Topics::PARAMETERS)).and_view());
-    use_memo((), |()| register_words(RULES));
     let turn = &*use_memo((), |()| Turn::default());
     let rules = store.read(|session| session.rules());
     let has_rules_off = rules.iter().any(|rule| rule.now == RuleState::Off);

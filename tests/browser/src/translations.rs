@@ -8,7 +8,7 @@ use crate::page::strings;
 /// Text areas are skipped, because a run's scenario text legitimately contains keys.
 pub fn untranslated(browser: &Browser) -> Vec<String> {
     let script = r"
-        const key = /(?:^|[^\w./-])((?:raft|app|stage|problem|feed|edit|kernel|header|panel|story|inspector|action|status|matrix|history|safety|dials|unit|timeline|dialog|share|embed|help|compare|versus|contest|faults|request|notice|legend|start|sources|announce|atlas|stamps|editor|transaction|lab|course|exercise|grading)(?:\.[a-z_-]+)+)|%\{\w+\}/;
+        const key = /(?:^|[^\w./-])((?:raft|app|stage|problem|feed|edit|kernel|header|panel|story|inspector|action|status|matrix|history|safety|dials|unit|timeline|dialog|share|embed|help|compare|versus|contest|faults|request|notice|legend|start|sources|announce|atlas|stamps|editor|transaction|lab|course|exercise|grading|actions|caption|cause|hand|reason|step|what-if)(?:\.[a-z_-]+)+)|%\{\w+\}/;
         const texts = [document.title];
         const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
         for (let node = walker.nextNode(); node; node = walker.nextNode()) {

@@ -50,7 +50,7 @@ fn assert_needs_no_translations_of_another_protocol(item: &GalleryItem, session:
     let tables = [words::WORDS].iter().chain(spec.words);
     for key in keys {
         let is_loaded = tables.clone().any(|table| table.template("en", key).is_some());
-        let mut all_tables = SPECS.iter().flat_map(|spec| spec.words).chain([&words::GALLERY, &words::RULES]);
+        let mut all_tables = SPECS.iter().flat_map(|spec| spec.words).chain([&words::GALLERY, &words::EXPLANATIONS]);
         let is_translation_key = all_tables.any(|table| table.template("en", key).is_some());
         assert!(is_loaded || !is_translation_key, "{} shows {key}", item.id);
     }

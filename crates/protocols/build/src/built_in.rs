@@ -3,8 +3,8 @@
 //! A table is a compiled set of translations. A family is a crate of related protocols, with one folder for each.
 //!
 //! Each protocol has its own table, which is downloaded with it. Four more tables span all families: `first-load` has
-//! what the page needs at once, `gallery` has the titles and the protocols' summaries, `summaries` has those of the
-//! scenarios, and `rules` has the texts of the Rules panel.
+//! what the page needs at once, `explanations` has the rest of the first protocol's texts, `gallery` has the titles and
+//! the other protocols' summaries, and `summaries` has those of their scenarios.
 //!
 //! Cargo is told to watch only the files that this code reads, so editing documentation recompiles nothing.
 
@@ -34,7 +34,7 @@ fn try_bundle_family() -> Result<()> {
     for folder in translated_folders(Path::new("src"))? {
         let id = id_of(&folder);
         // The startup protocol's own table stays empty.
-        bundle_words(&id, &[&folder], &|key| id != STARTUP_PROTOCOL && !is_rule_key(key))?;
+        bundle_words(&id, &[&folder], &|_| id != STARTUP_PROTOCOL)?;
         if id == STARTUP_PROTOCOL {
             // The protocol's unit tests cannot see the table `first-load`, so they get a complete table.
             bundle_words(&format!("{id}-complete"), &[&folder], &|_| true)?;
@@ -59,13 +59,13 @@ fn try_bundle_shared_tables() -> Result<()> {
     for family in &families {
         folders.extend(translated_folders(family)?);
     }
-    bundle_words("rules", &folders, &is_rule_key)?;
     folders.retain(|folder| is_protocol(folder));
-    bundle_words("gallery", &folders, &is_in_gallery)?;
+    bundle_words("gallery", &folders, &|key| !is_startup_protocol_key(key) && is_listing_key(key))?;
     bundle_words("summaries", &folders, &|key| !is_startup_protocol_key(key) && is_scenario_summary_key(key))?;
     let startup_folder =
         folders.iter().find(|folder| id_of(folder) == STARTUP_PROTOCOL).ok_or("the first protocol has no folder")?;
-    bundle_words("first-load", &[&api, startup_folder], &|key| !is_rule_key(key) && !is_deferred_key(key))
+    bundle_words("explanations", &[startup_folder], &is_deferred_key)?;
+    bundle_words("first-load", &[&api, startup_folder], &|key| !is_deferred_key(key))
 }
 
 /// Returns the source folders that the build scripts of the families have announced, sorted.
@@ -96,17 +96,6 @@ fn is_startup_protocol_key(key: &str) -> bool {
     key.split('.').next() == Some(STARTUP_PROTOCOL)
 }
 
-/// Whether a key goes into the table `gallery`.
-fn is_in_gallery(key: &str) -> bool {
-    if is_startup_protocol_key(key) {
-        // The startup protocol has no table of its own. Most of its texts, including its titles, are in `first-load`.
-        // The explanations that are not needed at startup go into `gallery`.
-        is_deferred_key(key)
-    } else {
-        is_listing_key(key)
-    }
-}
-
 /// Whether a key is the title or summary of a protocol, or the title of a scenario. The page shows these texts before
 /// the protocol is loaded.
 fn is_listing_key(key: &str) -> bool {
@@ -118,14 +107,14 @@ fn is_scenario_summary_key(key: &str) -> bool {
     matches!(key.split('.').collect::<Vec<_>>()[..], [_, _, "summary"])
 }
 
-/// Whether a key belongs to the startup protocol, but is an explanation that only lazily loaded panels show. These are
-/// the keys `raft.why.…`, and the descriptions of properties, `raft.property.NAME.says`.
+/// Whether a key belongs to the startup protocol, but is an explanation that only lazily loaded code shows: an answer to
+/// "why?", the description of a property, or the rule that a mutant disables.
 fn is_deferred_key(key: &str) -> bool {
-    is_startup_protocol_key(key)
-        && matches!(key.split('.').collect::<Vec<_>>()[..], [_, "why", ..] | [_, "property", _, "says"])
-}
-
-/// Whether a key is the statement of the rule that a mutant disables. Only the page's Rules panel shows those.
-fn is_rule_key(key: &str) -> bool {
-    matches!(key.split('.').collect::<Vec<_>>()[..], [_, "mutant", _, "rule"])
+    let parts: Vec<&str> = key.split('.').collect();
+    matches!(
+        parts[..],
+        [STARTUP_PROTOCOL, "why", ..]
+            | [STARTUP_PROTOCOL, "property", _, "says"]
+            | [STARTUP_PROTOCOL, "mutant", _, "rule"]
+    )
 }

@@ -79,8 +79,9 @@ pub use links::payload::ViewState;
 pub use links::text::{pack_text, unpack_text};
 pub use live::{LiveRun, TracedStep, message_label, sandbox};
 pub use open::{
-    Source, check_operation, needs_full_open, open, open_gallery, open_run, open_run_within, open_saved, open_scenario,
-    open_text, open_with, statement_examples,
+    COMPARISONS, Source, check_operation, needs_full_open, open, open_gallery, open_in_slices, open_run,
+    open_run_within, open_saved, open_saved_in_slices, open_scenario, open_text, open_with, register_comparisons,
+    statement_examples,
 };
 pub use registry::{
     answers as inspector, loaded_spec, loaded_template, messages, protocol_ids, register_answers, register_spec,

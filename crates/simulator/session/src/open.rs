@@ -14,12 +14,13 @@ use crate::scenario::parse::parse;
 use crate::scenario::spelling::{StandardText, suggest};
 use crate::scenario::{Script, slices};
 use crate::views::feed::protocol_statement_text;
-use crate::{ErrorMessage, SessionError};
+use crate::{ErrorMessage, MissingCode, SessionError};
 use crate::{gallery, registry};
 use consistory_kernel::Moment;
 use consistory_protocol_api::AnySpec;
 use consistory_protocol_api::notation::parse_duration;
 use consistory_scene::Text;
+use std::cell::Cell;
 
 /// The source of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,11 +34,42 @@ pub enum Source<'a> {
 /// Opens a URL fragment: `#/s/…`, `#/p/raft/split-vote?seed=7&t=300ms` or a comparison. An empty fragment opens the
 /// default scenario. The value of the query parameter `s` is accepted as well.
 pub fn open(fragment: &str) -> Result<Opened, SessionError> {
-    check_length(fragment)?;
-    if comparison::is_address(fragment) {
-        return comparison::open(fragment).map(|run| Opened::new(run).boxed());
+    slices::complete(open_in_slices(Source::Address(fragment)))
+}
+
+/// Opens a run in [`slices`], or a comparison at once.
+pub async fn open_in_slices(source: Source<'_>) -> Result<Opened, SessionError> {
+    let is_comparison = match source {
+        Source::Address(fragment) => check_length(fragment).map(|()| comparison::is_address(fragment))?,
+        Source::Text(text) => comparison::is_text(text),
+    };
+    if is_comparison {
+        return OPEN_COMPARISON.get().ok_or_else(|| SessionError::not_loaded(vec![COMPARISONS]))?(source);
     }
-    open_with(Source::Address(fragment), &Overrides::default())
+    start(source, &Overrides::default(), u32::MAX).await.map(Opened::boxed)
+}
+
+/// What opening a comparison lacks until [`register_comparisons`] is called, unless all code is linked.
+pub const COMPARISONS: MissingCode = MissingCode::Answers("comparisons");
+
+type OpenComparison = fn(Source<'_>) -> Result<Opened, SessionError>;
+
+thread_local! {
+    static OPEN_COMPARISON: Cell<Option<OpenComparison>> =
+        const { Cell::new(if AnySpec::LINKS_TOOLS { Some(open_comparison) } else { None }) };
+}
+
+/// Links the code that opens and runs comparisons, which the page loads on demand.
+pub fn register_comparisons() {
+    OPEN_COMPARISON.set(Some(open_comparison));
+}
+
+fn open_comparison(source: Source<'_>) -> Result<Opened, SessionError> {
+    let run = match source {
+        Source::Address(fragment) => comparison::open(fragment),
+        Source::Text(text) => comparison::ComparisonRun::from_text(text),
+    };
+    Ok(Opened::new(run?).boxed())
 }
 
 /// Returns whether a URL fragment has a payload or names a comparison, and so cannot be opened by [`open_gallery`].
@@ -45,9 +77,9 @@ pub fn needs_full_open(fragment: &str) -> bool {
     matches!(Address::read(&path_of(fragment)), Address::Payload(_) | Address::Comparison)
 }
 
-/// Opens a URL fragment that names a gallery scenario. Unlike [`open()`], this does not link the code for payloads and
-/// comparisons, so the page can call it before loading them.
-pub fn open_gallery(fragment: &str) -> Result<Opened, SessionError> {
+/// Opens a URL fragment that names a gallery scenario, in [`slices`]. Unlike [`open_in_slices`], this does not link the
+/// code for payloads, so the page can call it before loading them.
+pub async fn open_gallery(fragment: &str) -> Result<Opened, SessionError> {
     let address = path_of(fragment);
     let (id, query) = match Address::read(&address) {
         Address::Gallery(id, query) => (id, query),
@@ -55,15 +87,12 @@ pub fn open_gallery(fragment: &str) -> Result<Opened, SessionError> {
         Address::Unknown => return Err(ErrorMessage::UnknownAddress.error()),
     };
     let (source, spec) = ScriptSource::of_gallery(id, query, &Overrides::default())?;
-    source.start(spec, u32::MAX).map(Opened::boxed)
+    source.start(spec, u32::MAX).await.map(Opened::boxed)
 }
 
 /// Opens a comparison or a scenario from its text.
 pub fn open_text(text: &str) -> Result<Opened, SessionError> {
-    match comparison::open_text(text) {
-        Some(run) => run.map(|run| Opened::new(run).boxed()),
-        None => open_scenario(text),
-    }
+    slices::complete(open_in_slices(Source::Text(text)))
 }
 
 /// Opens a run from a text in the scenario language, in any [spelling](crate::scenario::spelling).
@@ -78,8 +107,13 @@ pub fn open_with(source: Source<'_>, overrides: &Overrides) -> Result<Opened, Se
 
 /// Opens a run saved by `Session::save`.
 pub fn open_saved(text: &str) -> Result<Opened, SessionError> {
+    slices::complete(open_saved_in_slices(text))
+}
+
+/// Opens a saved run in [`slices`].
+pub async fn open_saved_in_slices(text: &str) -> Result<Opened, SessionError> {
     let run = decode_saved(text)?;
-    LiveRun::from_saved(registry::loaded_spec(&run.run.saved.run.protocol)?, &run).map(Opened::boxed)
+    LiveRun::from_saved(registry::loaded_spec(&run.run.saved.run.protocol)?, &run).await.map(Opened::boxed)
 }
 
 impl<R: Session + 'static> Opened<R> {
@@ -106,13 +140,17 @@ pub fn open_run_within(
     overrides: &Overrides,
     events_max: u32,
 ) -> Result<Opened<LiveRun>, SessionError> {
+    slices::complete(start(source, overrides, events_max))
+}
+
+async fn start(source: Source<'_>, overrides: &Overrides, events_max: u32) -> Result<Opened<LiveRun>, SessionError> {
     match source {
-        Source::Text(text) => open_script(text, overrides, events_max),
-        Source::Address(fragment) => open_address(fragment, overrides, events_max),
+        Source::Text(text) => open_script(text, overrides, events_max).await,
+        Source::Address(fragment) => open_address(fragment, overrides, events_max).await,
     }
 }
 
-fn open_script(typed: &str, overrides: &Overrides, events_max: u32) -> Result<Opened<LiveRun>, SessionError> {
+async fn open_script(typed: &str, overrides: &Overrides, events_max: u32) -> Result<Opened<LiveRun>, SessionError> {
     if comparison::is_text(typed) {
         return Err(ErrorMessage::IsComparison.error());
     }
@@ -121,23 +159,23 @@ fn open_script(typed: &str, overrides: &Overrides, events_max: u32) -> Result<Op
     let source =
         ScriptSource { script, item: None, cursor: None, view: ViewState::default(), overrides: overrides.clone() };
     let spec = source.spec().map_err(|error| standard.explain(error, &[]))?;
-    let mut opened = source.start(spec, events_max).map_err(|error| standard.explain(error, &[spec]))?;
+    let mut opened = source.start(spec, events_max).await.map_err(|error| standard.explain(error, &[spec]))?;
     opened.unmet = opened.unmet.into_iter().map(|error| standard.explain(error, &[])).collect();
     Ok(opened)
 }
 
-fn open_address(fragment: &str, overrides: &Overrides, events_max: u32) -> Result<Opened<LiveRun>, SessionError> {
+async fn open_address(fragment: &str, overrides: &Overrides, events_max: u32) -> Result<Opened<LiveRun>, SessionError> {
     check_length(fragment)?;
     match Address::read(&path_of(fragment)) {
         Address::Payload(payload) => {
             let link = codec().decode(payload)?;
             let spec = registry::loaded_spec(&link.run.protocol)?;
-            LiveRun::from_link(spec, &link, overrides, events_max).map_err(|error| suggest(error, "", &[spec]))
+            LiveRun::from_link(spec, &link, overrides, events_max).await.map_err(|error| suggest(error, "", &[spec]))
         }
         Address::Comparison => Err(ErrorMessage::IsComparison.error()),
         Address::Gallery(id, query) => {
             let (source, spec) = ScriptSource::of_gallery(id, query, overrides)?;
-            source.start(source.spec()?, events_max).map_err(|error| suggest(error, "", &[spec]))
+            source.start(source.spec()?, events_max).await.map_err(|error| suggest(error, "", &[spec]))
         }
         Address::Unknown => Err(ErrorMessage::UnknownAddress.error()),
     }
@@ -191,15 +229,15 @@ impl ScriptSource<'_> {
             .map_err(|error| if error.lacks.is_empty() { protocol.error(error.text) } else { error })
     }
 
-    fn start(&self, spec: &'static AnySpec, events_max: u32) -> Result<Opened<LiveRun>, SessionError> {
+    async fn start(&self, spec: &'static AnySpec, events_max: u32) -> Result<Opened<LiveRun>, SessionError> {
         let (mut session, mut unmet) =
-            slices::complete(LiveRun::from_script(spec, &self.script, self.item, &self.overrides, events_max))?;
+            LiveRun::from_script(spec, &self.script, self.item, &self.overrides, events_max).await?;
         if !self.overrides.is_empty() {
             // The scenario's expectations need not hold with another seed or other parameters.
             unmet.clear();
         }
         if let Some(cursor) = self.cursor {
-            session.seek_as_addressed(cursor);
+            session.seek_as_addressed(cursor).await;
         }
         Ok(Opened { session, view: self.view, notice: None, unmet })
     }

@@ -1,5 +1,5 @@
-//! Lazy loading: a protocol is downloaded when the user opens or points at it. Only the tools and the panels are
-//! downloaded unprompted.
+//! Lazy loading: a protocol is downloaded when the user opens or points at it. Only the tools, the texts and the
+//! panels are downloaded unprompted.
 
 use crate::text_face::assert_text_is_as_measured;
 use consistory_browser_tests::{Browser, Engine, Page, sites, strings};
@@ -32,7 +32,7 @@ pub(crate) fn protocols_load_on_demand(engine: Engine) {
     let mut unprompted = requested_modules(&browser);
     // Raft is the protocol of the open run.
     unprompted.retain(|name| name != "protocol_raft");
-    assert_eq!(unprompted, ["panels", "tools"], "{engine:?}: modules loaded without user action");
+    assert_eq!(unprompted, ["panels", "texts", "tools"], "{engine:?}: modules loaded without user action");
     browser.focus("button", &epidemics);
     wait_for(&browser, "protocol_epidemics");
     browser.click("button", &epidemics);

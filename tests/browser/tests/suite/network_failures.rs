@@ -2,7 +2,7 @@
 
 use crate::fatal_errors::failure_headline;
 use crate::weak_consistency::wait_for_text;
-use consistory_browser_tests::{Browser, Engine, Key, Page, sites};
+use consistory_browser_tests::{Browser, Engine, Key, Page, sites, untranslated};
 use serde_json::json;
 use std::io::{Read, Write};
 use std::net::TcpListener;
@@ -59,6 +59,26 @@ pub(crate) fn lazy_loads_are_retried(engine: Engine) {
     Page::attach(&browser).command("Write code");
     retry(&browser, || browser.has("link", "Course"));
     browser.wait_for_element(".program-run");
+}
+
+/// The strings and style sheets of the panels come after the captions, so these must not use them.
+pub(crate) fn a_run_is_explained_before_the_panels_arrive(engine: Engine) {
+    let site = sites::strict();
+    let browser = Browser::start(engine);
+    block(&browser, &["*-texts.wasm"]);
+    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/start?t=200ms", site.address()));
+    let check = |caption: &str| {
+        browser.wait_until(caption, || page.step_text().contains(caption).then_some(()));
+        assert_eq!(untranslated(&browser), [""; 0], "{caption}");
+    };
+    page.click_on_card("n4", "Crash");
+    check("n4 crashes");
+    browser.click("button", "Next");
+    check("starts an election");
+    browser.click("button", "By hand");
+    browser.wait_for_element(".hand-readout");
+    check("");
+    assert_eq!(page.error_notices(), [""; 0]);
 }
 
 /// Waits for a download to fail, checks that the page is still usable, and retries with a working connection.

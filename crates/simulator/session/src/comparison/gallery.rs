@@ -92,11 +92,6 @@ fn open_item(id: &str, query: &str) -> Result<ComparisonRun, SessionError> {
     ComparisonRun::from_comparison(&comparison, Some(Origin { id, title, summary, settings, cursor }))
 }
 
-/// Opens the text of a comparison. Returns `None` if the text does not start with `versus`.
-pub fn open_text(text: &str) -> Option<Result<ComparisonRun, SessionError>> {
-    is_text(text).then(|| ComparisonRun::from_text(text))
-}
-
 /// Returns whether a text is a comparison rather than a scenario.
 pub(crate) fn is_text(text: &str) -> bool {
     opening_keyword(text) == Some(Keyword::Versus)

@@ -41,7 +41,7 @@ pub use custom::{
     check_setting, participant_parameters, relative_to_script, script_of, scripts, shared_settings, text_of,
 };
 pub(crate) use gallery::is_text;
-pub use gallery::{ComparisonItem, comparisons, find, is_address, open, open_text};
+pub use gallery::{ComparisonItem, comparisons, find, is_address, open};
 pub use indistinguishable::indistinguishable_pairs;
 pub(crate) use merge::process_name;
 pub use merge::resolve_names;

@@ -2,6 +2,7 @@
 
 use super::baseline::Edits;
 use crate::links::payload::TimedEdit;
+use crate::scenario::slices;
 use consistory_kernel::Moment;
 use consistory_protocol_api::Recording;
 
@@ -18,10 +19,10 @@ pub(super) struct Replay {
 }
 
 /// Applies edits at their moments, up to the end marker.
-pub(super) fn replay(timeline: &mut Recording, entries: Vec<TimedEdit>) -> Replay {
+pub(super) async fn replay(timeline: &mut Recording, entries: Vec<TimedEdit>) -> Replay {
     let (mut replay, mut entries) = (Replay::default(), entries.into_iter());
     for (moment, edit) in entries.by_ref() {
-        timeline.seek(moment);
+        slices::seek(timeline, moment).await;
         let Some(edit) = edit else {
             replay.end = Some(moment);
             break;

@@ -58,7 +58,7 @@ impl LiveRun {
 
     /// Restores a saved run and its cursor. Fails if the replay has a different digest, because the branches would no
     /// longer be the ones that the user made.
-    pub(crate) fn from_saved(spec: &'static AnySpec, stored: &SavedRunV3) -> Result<Opened<Self>, SessionError> {
+    pub(crate) async fn from_saved(spec: &'static AnySpec, stored: &SavedRunV3) -> Result<Opened<Self>, SessionError> {
         let SavedRunV2 { saved, forks, link_edits, stops } = &stored.run;
         let run = &saved.run;
         let setup = payload::decode_setup(spec, run)?;
@@ -67,7 +67,7 @@ impl LiveRun {
         let mut plans = Map::new();
         for (number, branch) in (0..).zip(&saved.branches) {
             let fork = forks.get(number as usize).copied().filter(|_| number > 0);
-            let upcoming = replay_branch(&setup, &mut timeline, BranchId(number), branch, fork)?;
+            let upcoming = replay_branch(&setup, &mut timeline, BranchId(number), branch, fork).await?;
             if let Some(plan) = stored.plans.iter().find(|plan| plan.branch == number) {
                 let attempted = timeline.attempts().into_iter().map(|attempt| (attempt.moment, attempt.edit.clone()));
                 let edits = attempted.chain(upcoming.iter().cloned()).collect();
@@ -81,7 +81,7 @@ impl LiveRun {
         if !timeline.switch(BranchId(saved.current)) || cursor.time > scenario::TIME_MAX {
             return Err(damaged());
         }
-        timeline.seek(cursor);
+        slices::seek(&mut timeline, cursor).await;
         if timeline.world().digest() != run.digest {
             return Err(ErrorMessage::ReplayDiffers.error());
         }
@@ -108,7 +108,7 @@ impl LiveRun {
             if edits.last().is_some_and(|(moment, _)| moment.time > scenario::TIME_MAX) {
                 return Err(damaged());
             }
-            slices::complete(walkthrough::of_link(origin.item, &setup, captions, origin.link_edits.insert(edits)))?
+            walkthrough::of_link(origin.item, &setup, captions, origin.link_edits.insert(edits)).await?
         };
         let session = Self { plans, ..Self::new(setup, timeline, origin, captions, baseline) };
         let (panel, speed) = run.view;
@@ -117,7 +117,7 @@ impl LiveRun {
 }
 
 /// Replays a branch's edits from the point where it forked. Returns its scheduled edits.
-fn replay_branch(
+async fn replay_branch(
     setup: &AnySetup,
     timeline: &mut Recording,
     number: BranchId,
@@ -139,7 +139,7 @@ fn replay_branch(
         }
         timeline.branch_off();
     }
-    let scheduled = replay::replay(timeline, replayed).scheduled;
+    let scheduled = replay::replay(timeline, replayed).await.scheduled;
     if timeline.current() == number { Ok(scheduled) } else { Err(damaged()) }
 }
 

@@ -69,7 +69,7 @@ impl LiveRun {
     }
 
     /// Replays a link's payload and restores its view settings. There is a warning if the replay differs from the original.
-    pub(crate) fn from_link(
+    pub(crate) async fn from_link(
         spec: &'static AnySpec,
         link: &RunV2,
         overrides: &Overrides,
@@ -78,10 +78,10 @@ impl LiveRun {
         let mut setup = payload::decode_setup(spec, &link.run)?;
         setup.limits.steps = setup.limits.steps.min(events_max);
         let (panel, speed) = link.run.view;
-        Ok(Opened { view: ViewState { panel, speed }, ..Self::replay_on(setup, link, overrides)? })
+        Ok(Opened { view: ViewState { panel, speed }, ..Self::replay_on(setup, link, overrides).await? })
     }
 
-    fn replay_on(mut setup: AnySetup, link: &RunV2, overrides: &Overrides) -> Result<Opened<Self>, SessionError> {
+    async fn replay_on(mut setup: AnySetup, link: &RunV2, overrides: &Overrides) -> Result<Opened<Self>, SessionError> {
         let original = &setup.clone();
         parameters::replace(&mut setup, overrides)?;
         let RunV2 { run, words } = link;
@@ -104,16 +104,16 @@ impl LiveRun {
         }
         let link_edits = replay::without_end(&edits);
         let mut timeline = setup.record().map_err(edits::setup_error)?;
-        let Replay { skipped, end, scheduled } = replay::replay(&mut timeline, edits);
+        let Replay { skipped, end, scheduled } = replay::replay(&mut timeline, edits).await;
         let known = end.map_or(cursor, |end| end.min(cursor));
-        timeline.seek(known);
+        slices::seek(&mut timeline, known).await;
         let branch = timeline.current();
         timeline.schedule(branch, scheduled);
         if known < cursor {
-            timeline.seek(cursor);
+            slices::seek(&mut timeline, cursor).await;
         }
         let item = gallery::find(&run.scenario).filter(|item| item.id == run.scenario);
-        let (captions, baseline) = slices::complete(walkthrough::of_link(item, &setup, custom, &link_edits))?;
+        let (captions, baseline) = walkthrough::of_link(item, &setup, custom, &link_edits).await?;
         // With the same digest, the skipped edits are those that the original run skipped too.
         let notice = if !overrides.is_empty() || timeline.world().digest() == run.digest {
             None
@@ -129,7 +129,7 @@ impl LiveRun {
 
     /// Replays the edits and the cursor of a link's payload on a setup that a link cannot describe.
     pub fn from_setup_and_link(setup: AnySetup, payload: &str) -> Result<Opened<Self>, SessionError> {
-        Self::replay_on(setup, &codec().decode(payload)?, &Overrides::default())
+        slices::complete(Self::replay_on(setup, &codec().decode(payload)?, &Overrides::default()))
     }
 
     /// Starts a run whose edits are applied when they are due, on every branch. Nothing is simulated yet.

@@ -27,7 +27,7 @@ mod outcome;
 mod table;
 mod translate;
 
-pub use crate::scenario::slices::{complete, next_slice};
+pub use crate::scenario::slices::complete;
 pub use actions::{Actions, Position, Replay, Replayed};
 pub use changes::Changes;
 pub use controls::{Control, ControlKind, ControlValue, short_label, suggested_values};

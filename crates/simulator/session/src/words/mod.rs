@@ -17,7 +17,8 @@ pub const WORDS: Words = include!(concat!(env!("OUT_DIR"), "/words.rs"));
 pub const HISTORY_WORDS: Words = consistory_histories::WORDS;
 /// The part of [`WORDS`] that the page needs before its tools have loaded.
 pub const STARTUP_WORDS: Words = include!(concat!(env!("OUT_DIR"), "/startup_words.rs"));
-
+/// The further part of [`WORDS`] that a single run needs for its link, its actions and its captions.
+pub const RUN_WORDS: Words = include!(concat!(env!("OUT_DIR"), "/run_words.rs"));
 /// The part of [`WORDS`] that a history's figure and verdicts need.
 pub const ANALYSIS_WORDS: Words = include!(concat!(env!("OUT_DIR"), "/analysis.rs"));
 

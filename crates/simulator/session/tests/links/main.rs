@@ -4,5 +4,6 @@ mod golden_links;
 mod limits;
 mod links;
 mod mangled;
+mod slices;
 
 use consistory_testing as _;

@@ -71,7 +71,7 @@ fn a_step_is_about_the_system_that_it_names() {
     let cases = [
         (bundled("cap"), "R = W = 1"),
         (bundled("replicated-logs"), "PBFT"),
-        (comparison::open_text(own).expect(own).expect(own), "Multi-Paxos"),
+        (comparison::ComparisonRun::from_text(own).expect(own), "Multi-Paxos"),
     ];
     for (mut run, expected) in cases {
         assert_eq!(run.discussed_system(&english), None);

@@ -7,9 +7,9 @@ use consistory_kernel::{Edit, MS, Moment, ProcessId, Time};
 use consistory_protocols::IDS;
 use consistory_scene::Text;
 use consistory_session::comparison::ComparisonRun;
+use consistory_session::scenario::slices::next_slice;
 use consistory_session::what_if::{
-    Actions, Changes, Control, Position, Replayed, Row, WhatIfOutcome, complete, groups, next_slice,
-    text_without_message_ids,
+    Actions, Changes, Control, Position, Replayed, Row, WhatIfOutcome, complete, groups, text_without_message_ids,
 };
 use consistory_session::words::{Language, sentence};
 use consistory_session::{

@@ -13,6 +13,8 @@ use yew::prelude::*;
 
 /// The number of results that are listed.
 const SHOWN_MAX: usize = 30;
+/// How long the catalog has for its first frames before the index is built, in milliseconds.
+const INDEX_DELAY_MS: u32 = 150;
 
 static INDEX: LazyLock<Index> = LazyLock::new(|| Index::with_course(consistory_course::OUTLINES));
 
@@ -20,7 +22,7 @@ static INDEX: LazyLock<Index> = LazyLock::new(|| Index::with_course(consistory_c
 #[hook]
 pub(super) fn use_prepared_index() {
     use_effect_with((), |()| {
-        let timeout = Timeout::new(0, || _ = LazyLock::force(&INDEX));
+        let timeout = Timeout::new(INDEX_DELAY_MS, || _ = LazyLock::force(&INDEX));
         move || drop(timeout)
     });
 }

@@ -11,7 +11,7 @@ pub(super) use game::{Games, OwnGamePage};
 
 use super::assignment::Membership;
 use super::document::use_protocols;
-use super::layout::{Study, problem_page, use_heading_focus};
+use super::layout::{Study, loading_page, problem_page, use_heading_focus};
 use super::markup::{out_of, stepper, word_link};
 use super::player::{Opening, use_player};
 use super::print::{print, use_handout};
@@ -20,14 +20,15 @@ use super::score::use_quiz_report;
 use super::{assign, assignment};
 use crate::store::Store;
 use crate::ui::elements::{button, with_terms};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, use_loaded, use_store};
 use consistory_course::exercise::{Exercise, Response};
 use consistory_course::{Address, Quiz, QuizRecord, Score, Staging, handout};
 use consistory_grading::rounded;
 use consistory_scene::{Arg, text};
-use consistory_session::Topics;
+use consistory_session::{SessionError, Topics};
 use form::QuizForm;
 use given::Given;
+use gloo_timers::future::TimeoutFuture;
 use harm::use_harm_search;
 use part::{Answered, Question};
 use std::cell::RefCell;
@@ -55,19 +56,17 @@ pub(super) fn QuizPage(QuizProps { quiz }: &QuizProps) -> Html {
         _ => Vec::new(),
     };
     let waiting = use_protocols(store, protocols);
-    let exercises = use_memo((quiz.clone(), waiting.is_none()), |(quiz, is_loaded)| {
-        let exercises =
-            if *is_loaded && quiz.seed.is_some() { quiz.exercises() } else { quiz.plan().map(|_| Vec::new()) };
-        exercises.map(Rc::<[Exercise]>::from)
-    });
+    let is_ready = waiting.is_none() && quiz.seed.is_some();
+    let exercises = use_loaded(is_ready.then(|| quiz.clone()), |quiz| async { Some(generate(&quiz?).await) });
     if let Some(page) = assignment::withheld(store, &Address::Quiz(quiz.clone()), &title(store, quiz)) {
         return page;
     }
-    match (Result::clone(&exercises), waiting) {
+    match (plan.and(exercises.flatten().transpose()), waiting) {
         (Err(problem), _) => problem_page(store, &[problem], None),
         _ if quiz.seed.is_none() => html! { <QuizForm quiz={quiz.clone()} /> },
         (_, Some(page)) => page,
-        (Ok(exercises), None) => {
+        (Ok(None), None) => loading_page(store),
+        (Ok(Some(exercises)), None) => {
             let address = Address::Quiz(quiz.clone());
             html! {
                 <Study title={title(store, quiz)} class={Some("course-guided course-quiz")}>
@@ -76,6 +75,16 @@ pub(super) fn QuizPage(QuizProps { quiz }: &QuizProps) -> Html {
             }
         }
     }
+}
+
+/// Generates each exercise in a task of its own, because some of them search many runs.
+async fn generate(quiz: &Quiz) -> Result<Rc<[Exercise]>, SessionError> {
+    let mut exercises = Vec::new();
+    for (index, topic) in quiz.plan()?.into_iter().enumerate() {
+        exercises.push(quiz.exercise(index, topic)?);
+        TimeoutFuture::new(0).await;
+    }
+    Ok(exercises.into())
 }
 
 /// Returns the title of a quiz, without its seed.

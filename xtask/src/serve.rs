@@ -44,7 +44,7 @@ pub(crate) fn folder(folder: &Path, port: u16) -> Result<()> {
 
 /// Calls `listen` with `port` and its successors until one is not in use.
 pub(crate) fn on_free_port<T>(port: u16, listen: impl Fn(u16) -> std::io::Result<T>) -> Result<T> {
-    for candidate in port..=port.saturating_add(PORT_ATTEMPTS) {
+    for candidate in (port..=u16::MAX).take(PORT_ATTEMPTS.into()) {
         match listen(candidate) {
             Ok(server) => return Ok(server),
             Err(error) if error.kind() == std::io::ErrorKind::AddrInUse => {}

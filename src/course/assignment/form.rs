@@ -7,7 +7,7 @@ use crate::course::markup::word_link;
 use crate::course::{assign, current_address};
 use crate::store::Store;
 use crate::ui::elements::button;
-use crate::ui::form::{input_value, is_checked, label};
+use crate::ui::form::{input_value, is_checked, label, on_enter};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_course::{Address, Assignment, CourseEntry, Document, Origin, Path, Quiz, Rule};
 use consistory_grading::unwrapped;
@@ -42,7 +42,7 @@ pub(crate) fn AssignmentForm() -> Html {
             problem.set(added.err());
         }
     });
-    let onkeydown = add_pasted.filter_reform(|event: KeyboardEvent| (event.key() == "Enter").then_some(()));
+    let onkeydown = on_enter(add_pasted.clone());
     let rename = store.callback(|store, event: Event| edit(store, |assignment| assignment.title = input_value(&event)));
     let value = (*pasted).clone();
     let handed_out = Address::Assignment(assignment.handed_out());
@@ -71,7 +71,7 @@ pub(crate) fn AssignmentForm() -> Html {
             <div class="copy">
                 { label(store, "copy-label", "course-item", "course.assignment.own") }
                 <div class="copy-line">
-                    <input id="course-item" class="input" {value} oninput={move |event: InputEvent| pasted.set(input_value(&event))} onkeydown={move |event| _ = onkeydown.emit(event)} />
+                    <input id="course-item" class="input" {value} oninput={move |event: InputEvent| pasted.set(input_value(&event))} {onkeydown} />
                     { button(store, "button", "course.assignment.add", add_pasted.reform(|_| ())) }
                 </div>
             </div>

@@ -20,17 +20,9 @@ const TAKE_LONGEST: &str = "const [done] = arguments;
     check(-1, 12);";
 
 const TIMELINE: &str = "Simulation time";
-const PANELS: [&str; 9] = [
-    "Walkthrough",
-    "Properties",
-    "Algorithm",
-    "Sequence",
-    "Operations",
-    "Events",
-    "Space-time",
-    "What if?",
-    "Parameters",
-];
+const PANELS: &str = "Walkthrough, Properties, Details, Algorithm, Sequence, Operations, Log, Compare, Events, \
+    Messages, Space-time, What if?, Parameters, Rules";
+const DIALOGS: [&str; 6] = ["Share link", "Embed", "Faults", "Request", "Legend", "Help and shortcuts"];
 const PAGES: [&str; 7] = [
     "#/catalog",
     "#/course",
@@ -79,20 +71,32 @@ fn measure(seconds: u32) -> Vec<(&'static str, f64)> {
         frames.push((name, browser.execute_async(TAKE_LONGEST, &[]).as_f64().expect("a duration")));
     };
     record("open the run", &|| page.open_scenario(&raft_run(seconds)));
+    let link = page.attribute("data-link").expect("the run has a link");
+    record("open another run", &|| page.set_fragment("#/p/raft/stale-leader"));
+    record("open the run's link", &|| page.set_fragment(&link));
     let (reading, changing) = ACTIONS.split_at(4);
     for (name, action) in reading {
         record(name, &|| action(&page, &browser));
     }
     record("view as a node", &|| browser.click("button", "View as*"));
     record("leave that view", &|| browser.click("button", "Leave the node's view"));
-    for panel in PANELS {
+    for panel in PANELS.split(", ") {
         record(panel, &|| page.show_panel(panel));
     }
     browser.click("button", "Close the panel");
+    for dialog in DIALOGS {
+        record(dialog, &|| page.command(dialog));
+        browser.click("button", "Close");
+    }
     for (name, action) in changing {
         record(name, &|| action(&page, &browser));
     }
     page.pause();
+    record("ask why", &|| {
+        browser.focus("slider", TIMELINE);
+        browser.press_key(&Key::End);
+        browser.click("button", "Why?");
+    });
     for address in PAGES {
         record(address, &|| page.set_fragment(address));
     }

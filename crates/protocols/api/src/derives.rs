@@ -91,6 +91,7 @@ pub use consistory_protocol_derive::Parameters;
 /// | `bytes = SIZE` | its size on the wire, of any integer type | the enum's `bytes` |
 /// | `content = VALUE` | a `Display` value that follows the name in the message's label | the label is only the name |
 /// | `label = TEXT` | a [`Text`](consistory_scene::Text) that replaces the whole label | |
+/// | `positive`, `negative` or `positive = CONDITION` | the [`Sign`](consistory_scene::Sign) of a reply, which is negative if the condition is false | no sign |
 /// | `periodic` or `periodic = CONDITION` | see [`Render::is_periodic`](crate::Render::is_periodic) | false |
 ///
 /// # On a field

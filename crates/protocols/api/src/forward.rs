@@ -7,16 +7,19 @@
 /// The methods are `start`, `step`, `diagram`, `message_label`, `log_content`, `violation` and `oracle`. The function
 /// for `step` gets the node first, so that it can be a method of the node.
 ///
+/// Functions that are named like their methods can be listed as in a `use` declaration.
+///
 /// ```text
 /// impl Render for Raft {
-///     forward! {
-///         diagram => diagram::diagram,
-///         message_label => |_, message| diagram::message_label(message),
-///     }
+///     forward!(diagram::{diagram, violation});
+///     forward!(message_label => |_, message| diagram::message_label(message));
 /// }
 /// ```
 #[macro_export]
 macro_rules! forward {
+    ($module:ident::{$($method:ident),+}) => {
+        $($crate::forward!(@$method $module::$method);)+
+    };
     ($($method:ident => $function:expr),+ $(,)?) => {
         $($crate::forward!(@$method $function);)+
     };

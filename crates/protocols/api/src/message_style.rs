@@ -54,6 +54,11 @@ pub trait StyledMessage: Payload {
         &Self::LOOKS[usize::from(self.kind())]
     }
 
+    /// Returns whether this message is a positive or a negative reply.
+    fn sign(&self) -> Sign {
+        Sign::None
+    }
+
     /// Returns the default of [`Render::message_label`](crate::Render::message_label).
     fn diagram_label(&self) -> Option<Text> {
         None

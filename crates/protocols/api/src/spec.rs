@@ -1,6 +1,7 @@
 //! The traits that a protocol implements besides its state machine: [`Render`] draws it, and [`Spec`] describes it.
 
 use crate::Words;
+use crate::blocks::control_nodes;
 use crate::capabilities::{DiagramOptions, Directives, LargeCluster, Lists, Narration, SettingResults, Testing};
 use crate::diagram::DiagramContext;
 use crate::key_settings::KeySetting;
@@ -35,9 +36,9 @@ pub trait Render: Protocol<Message: StyledMessage> {
     fn stored(_disk: &Self::Durable) -> Option<Strip> {
         None
     }
-    /// Returns the glyph of a message between nodes.
+    /// Returns the glyph of a message between nodes. The default is what the message [declares](crate::Message).
     fn glyph(message: &Self::Message) -> Glyph {
-        message.look().glyph(Sign::None, Tone::Neutral)
+        message.look().glyph(message.sign(), Tone::Neutral)
     }
     /// Returns the figure that the main view shows, with the cards placed in it. The default shows only the cards. It is
     /// called once per frame in which a step happened, and not for a large cluster.
@@ -161,14 +162,19 @@ pub trait Spec: Render + Protocol<Op: ClientOp> {
     /// is replaced by another. The user is told about them.
     fn setting_notes(_nodes: u16, _config: &Self::Config, _notes: &mut SettingNotes) {}
 
-    /// Returns the names of the nodes. Each role is a row of the cluster view.
+    /// Returns the names of the nodes. Each role is a row of the cluster view. By default, a single control node is
+    /// named `m`.
     fn names(nodes: u16, _config: &Self::Config) -> Names {
-        Names::plain(nodes)
+        if Self::CONTROL_NODES == 1 { control_nodes::names(nodes) } else { Names::plain(nodes) }
     }
 
-    /// Returns the layout of the nodes. The default is a ring, or one row per role if there are several roles.
+    /// Returns the layout of the nodes. The default is a ring, or one row per role if there are several roles. Control
+    /// nodes get a row above the others.
     fn place(world: &World<Self>) -> Placement {
-        Placement::Rows(names_of(world).rows())
+        match Self::CONTROL_NODES {
+            0 => Placement::Rows(names_of(world).rows()),
+            count => control_nodes::rows(count, world.node_count()),
+        }
     }
     /// Returns each pair of neighbours once, if the topology is not fully connected.
     fn links(_world: &World<Self>) -> Vec<(ProcessId, ProcessId)> {

@@ -4,7 +4,7 @@ use consistory_protocol_api::blocks::cards::{field, text_field};
 use consistory_protocol_api::blocks::labels::ok;
 use consistory_protocol_api::kernel::{Latency, ParameterKind, Payload, Ppm, Setting, Time, choices};
 use consistory_protocol_api::message_style::{MessageStyle, StyledMessage};
-use consistory_protocol_api::scene::{Shape, Text};
+use consistory_protocol_api::scene::{Shape, Sign, Text};
 use consistory_protocol_api::{Message, Parameters};
 
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -75,7 +75,7 @@ const IDLE: MessageStyle = MessageStyle::filled("AppendEntries", 'I', Shape::Cir
 #[message(prefix = "test", bytes = 20 + self.kind(), extra_style = IDLE)]
 enum Message {
     #[message(filled('A', Square), bytes = 8 + 4 * entries.len())]
-    #[message(content = term, periodic = entries.is_empty())]
+    #[message(content = term, periodic = entries.is_empty(), positive = !entries.is_empty())]
     AppendEntries {
         #[field]
         term: u32,
@@ -85,6 +85,7 @@ enum Message {
     },
     // `_0` is a reference to the variant's first field.
     #[message(hollow('A', Diamond), name = "Ack", alias = "Got", says = "shared.ack", bytes = *_0, label = ok())]
+    #[message(negative)]
     Appended(u64, #[field(key = "shared.index")] u32),
     #[message(filled('P', Circle), periodic)]
     Ping,
@@ -115,6 +116,12 @@ fn a_size_saturates_and_defaults_to_that_of_the_enum() {
     // `AppendEntries` has 8 + 4 × 2 bytes, and `Appended` has `u64::MAX`. `Ping` declares no size, so it gets
     // the enum's `20 + self.kind()`, where its kind is 2.
     assert_eq!(messages().map(|message| message.bytes()), [16, u32::MAX, 22]);
+}
+
+#[test]
+fn a_sign_is_fixed_or_follows_a_condition() {
+    assert_eq!(messages().map(|message| message.sign()), [Sign::Plus, Sign::Minus, Sign::None]);
+    assert_eq!(Message::AppendEntries { term: 7, entries: Vec::new() }.sign(), Sign::Minus);
 }
 
 #[test]

@@ -12,8 +12,7 @@ use consistory_kernel::{Map, MonitorReport, OpKind, Operation, ProcessId, Set, T
 use consistory_protocol_api::blocks::cards::value_strip;
 use consistory_protocol_api::blocks::conflict::{Contradiction, fact, stated};
 use consistory_protocol_api::blocks::labels::listed;
-use consistory_protocol_api::decisions;
-use consistory_protocol_api::{ClientOp, ConsensusProperty, Property};
+use consistory_protocol_api::{ClientOp, ConsensusProperty, Property, decisions};
 use consistory_scene::diagram::Alert;
 use consistory_scene::{Arg, Strip, Text, Tone, text};
 

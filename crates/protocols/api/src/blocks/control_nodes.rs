@@ -13,12 +13,12 @@ pub fn servers(nodes: u16) -> impl DoubleEndedIterator<Item = ProcessId> + Exact
 }
 
 /// Returns the names `m`, `n1`, `n2`, ….
-pub fn names(nodes: u16) -> Names {
+pub(crate) fn names(nodes: u16) -> Names {
     Names::from_groups(&[Group::single("m"), Group::numbered("n", nodes - 1)])
 }
 
 /// Returns a layout with the control nodes in the top row and the servers in as many rows as they need.
-pub fn rows(control_nodes: u16, nodes: u16) -> Placement {
+pub(crate) fn rows(control_nodes: u16, nodes: u16) -> Placement {
     let count = nodes - control_nodes;
     let rows = count.div_ceil((2 * count).isqrt().max(5));
     Placement::Rows([control_nodes].into_iter().chain((0..rows).map(|row| (count + rows - 1 - row) / rows)).collect())

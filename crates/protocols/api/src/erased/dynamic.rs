@@ -1,11 +1,10 @@
 //! [`DynSpec`]: the methods of a protocol that run and draw it, without its types.
 
 use super::{AnyParameter, AnySetup, AnySpec, Erased, downcast};
-use crate::callouts;
 use crate::diagram::DiagramContext;
 use crate::message_style::StyledMessage;
 use crate::operations::ObservedTransaction;
-use crate::{ClientOp, Glyph, Names, Spec};
+use crate::{ClientOp, Glyph, Names, Spec, callouts};
 use consistory_checks::{Call, Value};
 use consistory_kernel::{
     AnyWorld, Body, Chooser, Journal, Opaque, OperationEvent, Parameter, ProcessId, Recipients, Setting, SetupError,

@@ -1,10 +1,9 @@
 //! [`AnySpec`]: the part of a protocol that is needed to run and draw it.
 
 use super::{AnyInspector, AnyParameter, AnySetup, DynSpec, Erased, Instruments};
-use crate::Words;
 use crate::lists::ListParameter;
 use crate::message_style::{KindNames, MessageNames, MessageStyle, StyledMessage};
-use crate::{ClientOp, EpochName, FailureModel, MutantInfo, Names, Property, ScenarioFile, Spec};
+use crate::{ClientOp, EpochName, FailureModel, MutantInfo, Names, Property, ScenarioFile, Spec, Words};
 use consistory_checks::Object;
 use consistory_kernel::{AnyWorld, Fault, FaultSet};
 use consistory_scene::NodeStyle;

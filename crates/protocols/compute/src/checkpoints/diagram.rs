@@ -6,9 +6,8 @@
 
 use super::chart::efficiency_chart;
 use super::node::{Message, Task, Timer};
-use super::notes;
 use super::phases::{Kind, Phase, phases, saved};
-use super::{Checkpoints, Mutant, properties};
+use super::{Checkpoints, Mutant, notes, properties};
 use consistory_kernel::{MS, ProcessId, StepId, StepKind, Time, Violation, World};
 use consistory_protocol_api::blocks::cards::count_badge;
 use consistory_protocol_api::blocks::conflict::{Contradiction, worded};

@@ -1,7 +1,6 @@
 //! The master assigns the same task to all workers, and the next one once all have finished.
 
-use super::{Checkpoints, Mutant, why};
-use super::{Cx, notes};
+use super::{Checkpoints, Cx, Mutant, notes, why};
 use consistory_kernel::{Event, Fact, Latency, Map, MarkKind, ProcessId, Time, trace};
 use consistory_protocol_api::Message;
 use consistory_protocol_api::blocks::control_nodes::{MASTER, servers};
@@ -32,9 +31,9 @@ pub(crate) enum Task {
 pub(crate) enum Message {
     #[message(filled('T', Square), name = "Task", says = "checkpoints.says.task")]
     Assign(TaskId, Task),
-    #[message(hollow('T', Square))]
+    #[message(hollow('T', Square), positive)]
     Done(TaskId, u64),
-    #[message(hollow('X', Triangle), name = "StateLost", alias = "Lost")]
+    #[message(hollow('X', Triangle), name = "StateLost", alias = "Lost", negative)]
     Lost(TaskId),
 }
 

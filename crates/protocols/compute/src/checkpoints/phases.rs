@@ -3,9 +3,8 @@
 //! In this file, a *step* is one of the numbered steps of the job's computation. A step of the simulation, which has
 //! the type [`StepId`] or [`PastStep`], is called an *event*.
 
-use super::Checkpoints;
 use super::node::Task;
-use super::notes;
+use super::{Checkpoints, notes};
 use consistory_kernel::{Set, StepId, StepKind, World};
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::diagram::PastStep;

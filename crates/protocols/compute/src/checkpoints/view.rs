@@ -14,7 +14,7 @@ use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::Situation;
 use consistory_protocol_api::{Glyph, Render, forward, metrics};
 use consistory_scene::diagram::Chart;
-use consistory_scene::{Board, Card, Cell, Curve, Emphasis, QuorumProgress, Sign, Strip, Text, Tone, Widget};
+use consistory_scene::{Board, Card, Cell, Curve, Emphasis, QuorumProgress, Strip, Text, Tone, Widget};
 use std::rc::Rc;
 
 impl Render for Checkpoints {
@@ -59,18 +59,12 @@ impl Render for Checkpoints {
         Some(strip(disk, 0))
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => |_, message| diagram::message_label(message),
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, violation});
+    forward!(message_label => |_, message| diagram::message_label(message));
 
     fn glyph(message: &Message) -> Glyph {
-        match message {
-            Message::Assign(_, task) => message.look().glyph(Sign::None, look(Some(*task)).1),
-            Message::Done(..) => message.look().glyph(Sign::Plus, Tone::Neutral),
-            Message::Lost(_) => message.look().glyph(Sign::Minus, Tone::Neutral),
-        }
+        let tone = if let Message::Assign(_, task) = message { look(Some(*task)).1 } else { Tone::Neutral };
+        message.look().glyph(message.sign(), tone)
     }
 
     fn curve(world: &World<Self>, _: Time) -> Option<Curve> {

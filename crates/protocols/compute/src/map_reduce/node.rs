@@ -48,7 +48,7 @@ pub(crate) enum TaskOutcome {
 pub(crate) enum Message {
     #[message(filled('T', Square))]
     Assign(Attempt, Input),
-    #[message(hollow('T', Square))]
+    #[message(hollow('T', Square), positive = !matches!(_1, TaskOutcome::Missing(_)))]
     Done(Attempt, TaskOutcome),
     /// The attempt is no longer needed.
     #[message(filled('R', Triangle))]

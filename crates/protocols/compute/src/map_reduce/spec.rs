@@ -13,7 +13,6 @@ use consistory_protocol_api::metrics::LiveMetric;
 use consistory_protocol_api::notation::unquoted;
 use consistory_protocol_api::settings::SettingNotes;
 use consistory_protocol_api::{MutantInfo, Names, Property, Spec, default_setup, folder, forward, names_of};
-use consistory_scene::Placement;
 use std::rc::Rc;
 
 impl Spec for MapReduce {
@@ -46,14 +45,6 @@ impl Spec for MapReduce {
         ("twice", "map-reduce.says.twice", |world| Some(world.monitor().duplicates)),
     ];
     const CONTROL_NODES: u16 = 1;
-
-    fn names(count: u16, _: &Config) -> Names {
-        control_nodes::names(count)
-    }
-
-    fn place(world: &World<Self>) -> Placement {
-        control_nodes::rows(1, world.node_count())
-    }
 
     fn defaults() -> Setup<Self> {
         default_setup(4, Config::default())

@@ -6,7 +6,7 @@ use super::properties::Monitor;
 use super::worker::Stage;
 use super::{Config, MapReduce, diagram, why};
 use consistory_kernel::{MS, ProcessId, Time, World};
-use consistory_protocol_api::blocks::cards::{count_badge, data_field, field, plain_card, sign, timer_arc};
+use consistory_protocol_api::blocks::cards::{count_badge, data_field, field, plain_card, timer_arc};
 use consistory_protocol_api::blocks::control_nodes;
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::capabilities::Narration;
@@ -15,7 +15,7 @@ use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::Goal;
 use consistory_protocol_api::{Glyph, Render, forward, metrics};
 use consistory_scene::diagram::{Chip, Table};
-use consistory_scene::{Board, Card, Cell, Curve, Emphasis, Field, LineStyle, Plot, Sign, Strip, Text, Tone, Widget};
+use consistory_scene::{Board, Card, Cell, Curve, Emphasis, Field, LineStyle, Plot, Strip, Text, Tone, Widget};
 use core::cmp::Reverse;
 
 impl Render for MapReduce {
@@ -77,11 +77,6 @@ impl Render for MapReduce {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        let outcome = if let Message::Done(_, outcome) = message {
-            sign(!matches!(outcome, TaskOutcome::Missing(_)))
-        } else {
-            Sign::None
-        };
         let tone = match message {
             Message::Heartbeat(_) | Message::Release(_) => Tone::Muted,
             Message::Assign(_, Input::Words(_))
@@ -93,14 +88,10 @@ impl Render for MapReduce {
             | Message::Fetch(attempt, _)
             | Message::Part(attempt, _) => diagram::reduce_tone(attempt.task),
         };
-        message.look().glyph(outcome, tone)
+        message.look().glyph(message.sign(), tone)
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => diagram::message_label,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, message_label, violation});
 
     fn message_fields(message: &Message) -> Vec<Field> {
         message.words().into_iter().take(8).map(|(word, count)| data_field(word, count)).collect()

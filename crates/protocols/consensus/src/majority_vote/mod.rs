@@ -21,8 +21,8 @@ mod view;
 mod why;
 
 use crate::single_value::{Proposal, Propose};
-use consistory_kernel::{Event, MS, Parameter, Protocol, Time};
-use consistory_protocol_api::{Message, Parameters, mutants};
+use consistory_kernel::{MS, Parameter, Protocol, Time};
+use consistory_protocol_api::{Message, Parameters, forward, mutants};
 use node::{Durable, Node};
 use properties::{DECIDED, Monitor};
 
@@ -102,11 +102,5 @@ impl Protocol for MajorityVote {
 
     const DECIDED: Option<u8> = Some(DECIDED);
 
-    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
-        Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => Node::start, step => Node::step);
 }

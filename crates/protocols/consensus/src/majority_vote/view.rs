@@ -50,10 +50,7 @@ impl Render for MajorityVote {
         message.look().glyph(Sign::None, tone(message.vote().value))
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, violation});
 
     fn message_fields(message: &Message) -> Vec<Field> {
         let vote = message.vote();

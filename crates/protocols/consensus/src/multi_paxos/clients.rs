@@ -2,8 +2,7 @@
 
 use super::log::Command;
 use super::node::{MonitorEvent, Node, leader_fact};
-use super::why;
-use super::{Cx, MultiPaxos};
+use super::{Cx, MultiPaxos, why};
 use consistory_kernel::{Fact, ProcessId, Request, Response, trace};
 use consistory_protocol_api::blocks::applied_log::ReceivedRequest;
 use consistory_protocol_api::blocks::kv::{Key, Op, Reply};

@@ -15,8 +15,7 @@ use consistory_protocol_api::blocks::conflict::{Contradiction, Fact, broken_prom
 use consistory_protocol_api::blocks::log_diagram::{self, LogSource, detail, entry_key, pair_text};
 use consistory_protocol_api::blocks::log_evidence;
 use consistory_protocol_api::blocks::replicated_log::leader;
-use consistory_protocol_api::blocks::why::has_mutant;
-use consistory_protocol_api::blocks::why::{alive, local_time, names, node_text, nodes, number};
+use consistory_protocol_api::blocks::why::{alive, has_mutant, local_time, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::quorum_diagram::nested;
 use consistory_scene::diagram::{self, Alert, Boundary, ConflictFact, Diagram, Log, Logs, Remark, Seats};

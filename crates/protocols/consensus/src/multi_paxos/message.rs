@@ -23,7 +23,7 @@ pub(crate) enum Message {
         from: u32,
     },
     /// Phase 1b: the acceptor will not accept a lower ballot.
-    #[message(hollow('P', Square), bytes = 32 + 32 * accepted.len())]
+    #[message(hollow('P', Square), bytes = 32 + 32 * accepted.len(), positive)]
     Promise {
         /// The promised ballot.
         #[field(text = ballot_text(*ballot))]
@@ -48,7 +48,7 @@ pub(crate) enum Message {
         chosen: u32,
     },
     /// Phase 2b: the proposal is accepted.
-    #[message(hollow('A', Circle), bytes = 32)]
+    #[message(hollow('A', Circle), bytes = 32, positive)]
     Accepted {
         #[field(text = ballot_text(*ballot))]
         ballot: Ballot,
@@ -56,7 +56,7 @@ pub(crate) enum Message {
         slot: u32,
     },
     /// Rejects a ballot because a higher one has been promised.
-    #[message(hollow('N', Square), bytes = 36)]
+    #[message(hollow('N', Square), bytes = 36, negative)]
     Nack {
         /// The rejected ballot.
         #[field(text = ballot_text(*refused))]
@@ -79,7 +79,7 @@ pub(crate) enum Message {
         stamp: Time,
     },
     /// Grants the lease that a heartbeat requested.
-    #[message(hollow('H', Circle), bytes = 36)]
+    #[message(hollow('H', Circle), bytes = 36, positive)]
     HeartbeatReply {
         /// The leader's ballot.
         #[field(text = ballot_text(*ballot))]
@@ -99,7 +99,7 @@ pub(crate) enum Message {
         to: u32,
     },
     /// The response to `CatchUp`.
-    #[message(hollow('U', Diamond), bytes = 20 + 32 * entries.len())]
+    #[message(hollow('U', Diamond), bytes = 20 + 32 * entries.len(), positive)]
     Chosen {
         /// Some or all of the requested entries, in order.
         #[field(value = last_entries(entries))]

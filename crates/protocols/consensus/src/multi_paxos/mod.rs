@@ -32,9 +32,9 @@ mod view;
 mod why;
 
 use crate::ballot::Ballot;
-use consistory_kernel::{Event, MS, Parameter, Protocol, Time};
+use consistory_kernel::{MS, Parameter, Protocol, Time};
 use consistory_protocol_api::blocks::kv;
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use message::Message;
 use node::{Durable, Node};
 use properties::Monitor;
@@ -158,13 +158,7 @@ impl Protocol for MultiPaxos {
 
     const DECIDED: Option<u8> = Some(properties::CHOSEN);
 
-    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
-        Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => Node::start, step => Node::step);
 
     fn times_out(timer: Timer) -> bool {
         timer == Timer::Election

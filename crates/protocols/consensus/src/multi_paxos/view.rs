@@ -11,17 +11,16 @@ use consistory_protocol_api::blocks::cards::{
     timer_fields,
 };
 use consistory_protocol_api::blocks::log_diagram::LEASE_INTERVAL;
-use consistory_protocol_api::blocks::log_view;
 use consistory_protocol_api::blocks::log_view::LogView;
-use consistory_protocol_api::blocks::situations;
 use consistory_protocol_api::blocks::why::{alive, nodes, number};
+use consistory_protocol_api::blocks::{log_view, situations};
 use consistory_protocol_api::capabilities::{DiagramOptions, Narration};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::Quorum;
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, forward, names_of};
 use consistory_scene::{
-    Arg, Board, Card, Cell, Emphasis, Field, Gauge, LogContent, Matrix, QuorumProgress, Sign, Strip, Text, TimerArc,
-    Tone, text,
+    Arg, Board, Card, Cell, Emphasis, Field, Gauge, LogContent, Matrix, QuorumProgress, Strip, Text, TimerArc, Tone,
+    text,
 };
 
 /// The translation key for a time.
@@ -72,24 +71,11 @@ impl Render for MultiPaxos {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        let sign = match message {
-            Message::Promise { .. }
-            | Message::Accepted { .. }
-            | Message::HeartbeatReply { .. }
-            | Message::Chosen { .. } => Sign::Plus,
-            Message::Nack { .. } => Sign::Minus,
-            Message::Prepare { .. } | Message::Accept { .. } | Message::Heartbeat { .. } | Message::CatchUp { .. } => {
-                Sign::None
-            }
-        };
-        message.look().glyph(sign, message.ballot().map_or(Tone::Neutral, tone))
+        message.look().glyph(message.sign(), message.ballot().map_or(Tone::Neutral, tone))
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => |_, message| diagram::message_label(message),
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, violation});
+    forward!(message_label => |_, message| diagram::message_label(message));
 
     fn log_content(world: &World<Self>, [_, to]: [ProcessId; 2], message: &Message) -> Option<LogContent> {
         diagram::log_content(world, to, message)

@@ -3,8 +3,7 @@
 
 use super::message::{Message, Vote};
 use super::node::{MonitorEvent, Node, Write, ballot_facts, other_ballot_facts, vote_facts};
-use super::{Cx, Mutant, notes};
-use super::{Learning, why};
+use super::{Cx, Learning, Mutant, notes, why};
 use crate::ballot::Ballot;
 use consistory_kernel::{Fact, ProcessId, trace};
 use consistory_protocol_api::decisions::because;

@@ -5,11 +5,10 @@
 
 use super::message::{Message, MessageKind, Vote};
 use super::node::Durable;
-use super::notes;
 use super::proposer::Phase as ProposerPhase;
 use super::roles::{Quorums, Roles};
 use super::view::{badge, ballot_text};
-use super::{Learning, Paxos, properties};
+use super::{Learning, Paxos, notes, properties};
 use crate::ballot::Ballot;
 use crate::single_value::{self, Proposal, tone};
 use consistory_kernel::{NodeSet, ProcessId, Violation, World};

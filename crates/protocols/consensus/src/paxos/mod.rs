@@ -28,8 +28,8 @@ mod view;
 mod why;
 
 use crate::single_value::Propose;
-use consistory_kernel::{Event, MS, Parameter, Protocol, Time, choices};
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_kernel::{MS, Parameter, Protocol, Time, choices};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use message::Message;
 use node::{Durable, Node};
 use properties::{CHOSEN, Monitor};
@@ -176,13 +176,7 @@ impl Protocol for Paxos {
 
     const DECIDED: Option<u8> = Some(CHOSEN);
 
-    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
-        Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => Node::start, step => Node::step);
 
     fn times_out(timer: Timer) -> bool {
         timer == Timer::Retry

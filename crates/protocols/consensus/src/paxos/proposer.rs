@@ -2,8 +2,7 @@
 
 use super::message::{Message, Vote};
 use super::node::{MonitorEvent, Node, Write, ballot_facts, other_ballot_facts, vote_facts};
-use super::{Backoff, Mutant, Paxos, Timer, why};
-use super::{Cx, notes};
+use super::{Backoff, Cx, Mutant, Paxos, Timer, notes, why};
 use crate::ballot::Ballot;
 use crate::single_value::{Decided, Proposal, Propose};
 use consistory_kernel::{Fact, MarkKind, NodeSet, ProcessId, Request, Response, trace};

@@ -50,11 +50,7 @@ impl Render for Paxos {
         message.look().glyph(sign, value.map_or(Tone::Neutral, |proposal| tone(proposal.value)))
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => diagram::message_label,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, message_label, violation});
 
     fn message_fields(message: &Message) -> Vec<Field> {
         let ballot = message.ballot().map(|ballot| text_field("paxos.field.ballot", ballot_text(ballot)));

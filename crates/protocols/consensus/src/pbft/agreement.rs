@@ -2,9 +2,8 @@
 
 use super::log::Record;
 use super::message::{Certificate, Message, Phase, Proposal, Request};
-use super::notes;
 use super::replica::{Replica, facts, is_authentic, reject};
-use super::{Cx, Mutant, quorum, why};
+use super::{Cx, Mutant, notes, quorum, why};
 use consistory_kernel::{MarkKind, ProcessId, trace};
 use consistory_protocol_api::decisions::because;
 

@@ -2,9 +2,8 @@
 
 use super::log::Record;
 use super::message::{Certificate, Checkpoint, Message, State};
-use super::notes;
 use super::replica::{Effect, Replica, facts, is_valid, reject};
-use super::{Cx, Mutant, quorum, why};
+use super::{Cx, Mutant, notes, quorum, why};
 use consistory_kernel::{MarkKind, ProcessId, trace};
 use consistory_protocol_api::blocks::numbers::index;
 use consistory_protocol_api::decisions::because;

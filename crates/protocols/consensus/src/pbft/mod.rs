@@ -20,9 +20,9 @@ mod view;
 mod view_change;
 mod why;
 
-use consistory_kernel::{ByzantineModel, Event, MS, Parameter, ProcessId, Protocol, Time};
+use consistory_kernel::{ByzantineModel, MS, Parameter, ProcessId, Protocol, Time};
 use consistory_protocol_api::blocks::kv;
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use replica::{Replica, Timer};
 
 consistory_protocol_api::register!(Pbft);
@@ -98,13 +98,7 @@ impl Protocol for Pbft {
     const BYZANTINE: Option<&'static dyn ByzantineModel> = Some(&Self);
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_>, durable: &Self::Durable) -> Replica {
-        Replica::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Replica, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => Replica::start, step => Replica::step);
 
     fn times_out(timer: Timer) -> bool {
         timer == Timer::ViewChange

@@ -2,8 +2,7 @@
 
 use super::log::{Log, Record};
 use super::message::{Certificate, Checkpoint, Message, Phase, Proposal, Request, State, ViewChange, Votes};
-use super::notes;
-use super::{Cx, Mutant, Pbft, primary_of, quorum, tolerated, why};
+use super::{Cx, Mutant, Pbft, notes, primary_of, quorum, tolerated, why};
 use consistory_kernel::{Event, Fact, Map, MarkKind, ProcessId, trace};
 use consistory_protocol_api::blocks::applied_log::{ReceivedRequest, Unhashed};
 use consistory_protocol_api::blocks::kv::{Op, Reply};

@@ -1,11 +1,9 @@
 //! Recovery from lost messages: each replica reports its status, and the others send what it lacks.
 
-use super::Cx;
 use super::log::Record;
 use super::message::{Certificate, Message, Proposal, Status};
-use super::notes;
 use super::replica::{Replica, Timer, facts, is_valid, reject};
-use super::why;
+use super::{Cx, notes, why};
 use consistory_kernel::{ProcessId, trace};
 use consistory_protocol_api::decisions::because;
 

@@ -2,9 +2,8 @@
 
 use super::log::Log;
 use super::message::{Certificate, Message, Proposal, Request};
-use super::notes;
 use super::replica::{Replica, Timer};
-use super::{Pbft, diagram, primary_of, why};
+use super::{Pbft, diagram, notes, primary_of, why};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::blocks::cards::{
     field, first_entries, or_dash, plain_card, store_fields, text_field, timer_arc, word_field,
@@ -70,9 +69,7 @@ impl Render for Pbft {
         message.look().glyph(Sign::None, message_tone(message))
     }
 
-    forward! {
-        diagram => diagram::diagram,
-    }
+    forward!(diagram => diagram::diagram);
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         let name = message.look().name;

@@ -25,7 +25,7 @@ pub enum Message {
         last: Position,
     },
     /// Results of `RequestVote`.
-    #[message(hollow('V', Square), name = "RequestVoteReply", bytes = 25)]
+    #[message(hollow('V', Square), name = "RequestVoteReply", bytes = 25, positive = *granted)]
     Vote {
         /// The voter's `currentTerm`.
         term: u32,
@@ -47,6 +47,7 @@ pub enum Message {
     },
     /// Results of `AppendEntries`.
     #[message(hollow('A', Circle), name = "AppendEntriesReply", bytes = 33)]
+    #[message(positive = matches!(outcome, AppendResult::Accepted { .. }))]
     Appended {
         /// The follower's `currentTerm`.
         term: u32,

@@ -24,9 +24,9 @@ mod tests;
 pub(crate) mod view;
 pub(crate) mod why;
 
-use consistory_kernel::{Cx, Event, Fingerprint, MS, Parameter, ProcessId, Protocol, Time};
+use consistory_kernel::{Fingerprint, MS, Parameter, ProcessId, Protocol, Time};
 use consistory_protocol_api::blocks::kv;
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use message::Message;
 use node::{Durable, Node};
 use properties::Monitor;
@@ -119,13 +119,7 @@ impl Protocol for Raft {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
-        Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => Node::start, step => Node::step);
 
     fn times_out(timer: Timer) -> bool {
         timer == Timer::Election

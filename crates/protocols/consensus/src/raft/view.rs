@@ -5,21 +5,20 @@ use super::node::{Durable, Node, Role};
 use super::{Raft, Timer, data, diagram};
 use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::cards::{
-    arc, field, first_entries, majority_progress, or_dash, plain_card, sign, store_fields, timer_fields, word_field,
+    arc, field, first_entries, majority_progress, or_dash, plain_card, store_fields, timer_fields, word_field,
 };
 use consistory_protocol_api::blocks::command_log::entry_cell;
-use consistory_protocol_api::blocks::log_view;
 use consistory_protocol_api::blocks::log_view::LogView;
 use consistory_protocol_api::blocks::raft::log::{Log, Position};
 use consistory_protocol_api::blocks::raft::rules::AppendResult;
 use consistory_protocol_api::blocks::replicated_log::leader;
-use consistory_protocol_api::blocks::situations;
 use consistory_protocol_api::blocks::why::{alive, nodes};
+use consistory_protocol_api::blocks::{log_view, situations};
 use consistory_protocol_api::capabilities::{DiagramOptions, Narration};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::{Quorum, Situation};
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, forward, process_name};
-use consistory_scene::{Card, Cell, Emphasis, Field, Matrix, Sign, Strip, Text, TimerArc, Tone};
+use consistory_scene::{Card, Cell, Emphasis, Field, Matrix, Strip, Text, TimerArc, Tone};
 
 pub(crate) const TERM: EpochName = EpochName { word: "raft.term", number: "term" };
 
@@ -55,17 +54,9 @@ impl Render for Raft {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        let sign = match message {
-            Message::Vote { granted, .. } => sign(*granted),
-            Message::Appended { outcome, .. } => sign(matches!(outcome, AppendResult::Accepted { .. })),
-            Message::RequestVote { .. }
-            | Message::AppendEntries { .. }
-            | Message::InstallSnapshot { .. }
-            | Message::Installed { .. } => Sign::None,
-        };
         let is_heartbeat = matches!(message, Message::AppendEntries { entries, .. } if entries.is_empty());
         let look = if is_heartbeat { &HEARTBEAT } else { message.look() };
-        look.glyph(sign, Tone::nth(u64::from(message.term())))
+        look.glyph(message.sign(), Tone::nth(u64::from(message.term())))
     }
 
     const DIAGRAM_OPTIONS: DiagramOptions<Self> = DiagramOptions {
@@ -75,12 +66,9 @@ impl Render for Raft {
         ..DiagramOptions::DEFAULT
     };
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => |_, message| diagram::message_label(message),
-        log_content => |_, _, message| diagram::log_content(message),
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, violation});
+    forward!(message_label => |_, message| diagram::message_label(message));
+    forward!(log_content => |_, _, message| diagram::log_content(message));
 
     fn message_fields(message: &Message) -> Vec<Field> {
         let term = field("raft.field.term", message.term());

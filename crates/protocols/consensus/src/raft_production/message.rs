@@ -19,13 +19,13 @@ pub enum Message {
     #[message(filled('P', Triangle), bytes = 33)]
     PreVote(u32, Position),
     /// The response to a pre-vote. If granted, it carries the proposed term.
-    #[message(hollow('P', Triangle), name = "PreVoteReply")]
+    #[message(hollow('P', Triangle), name = "PreVoteReply", positive = *_1)]
     PreVoted(u32, bool),
     /// `RequestVote`, with the position of the candidate's last entry.
     #[message(filled('V', Square), bytes = 33)]
     RequestVote(u32, Position, Campaign),
     /// The response to `RequestVote`: whether the vote is granted.
-    #[message(hollow('V', Square), name = "RequestVoteReply")]
+    #[message(hollow('V', Square), name = "RequestVoteReply", positive = *_1)]
     Vote(u32, bool),
     /// `AppendEntries`.
     #[message(filled('A', Circle), says = "raft-production.says.append")]
@@ -33,6 +33,7 @@ pub enum Message {
     AppendEntries(u32, AppendArgs),
     /// The response to `AppendEntries`, which echoes the request's context.
     #[message(hollow('A', Circle), name = "AppendEntriesReply", bytes = 45)]
+    #[message(positive = matches!(_1, AppendResult::Accepted { .. }))]
     Appended(u32, AppendResult, EchoContext),
     /// The leader tells its successor to start an election immediately.
     #[message(filled('T', Diamond))]

@@ -31,8 +31,8 @@ mod view;
 mod why;
 
 use crate::raft;
-use consistory_kernel::{Event, MS, Parameter, Protocol, Time, choices};
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_kernel::{MS, Parameter, Protocol, Time, choices};
+use consistory_protocol_api::{Parameters, forward, mutants};
 
 consistory_protocol_api::register!(RaftProduction);
 
@@ -181,13 +181,7 @@ impl Protocol for RaftProduction {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_>, durable: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 
     fn times_out(timer: Timer) -> bool {
         timer == Timer::Election

@@ -9,24 +9,20 @@ use crate::raft::data;
 use crate::raft::view::{TERM, outcome_fields, position_field};
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_protocol_api::blocks::cards::{
-    arc, field, first_entries, or_dash, plain_card, sign, store_fields, timer_fields, tone_of, word_field,
+    arc, field, first_entries, or_dash, plain_card, store_fields, timer_fields, tone_of, word_field,
 };
 use consistory_protocol_api::blocks::command_log::entry_cell;
 use consistory_protocol_api::blocks::log_diagram::LEASE_INTERVAL;
 use consistory_protocol_api::blocks::log_view::LogView;
 use consistory_protocol_api::blocks::raft::log::{Command, Position};
-use consistory_protocol_api::blocks::raft::rules::AppendResult;
 use consistory_protocol_api::blocks::replicated_log::leader;
-use consistory_protocol_api::blocks::situations;
 use consistory_protocol_api::blocks::why::{alive, nodes};
-use consistory_protocol_api::blocks::{log_view, replica_table};
+use consistory_protocol_api::blocks::{log_view, replica_table, situations};
 use consistory_protocol_api::capabilities::{DiagramOptions, Narration};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::{Quorum, Situation};
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, forward, names_of};
-use consistory_scene::{
-    Board, Card, Cell, Emphasis, Field, Matrix, QuorumProgress, Sign, Strip, Text, Tone, Widget, text,
-};
+use consistory_scene::{Board, Card, Cell, Emphasis, Field, Matrix, QuorumProgress, Strip, Text, Tone, Widget, text};
 
 impl Render for RaftProduction {
     const NARRATION: Narration<Self> = Narration { data, situation, needed_quorum, ..Narration::DECISIONS };
@@ -66,30 +62,16 @@ impl Render for RaftProduction {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        let (look, sign) = match message {
-            Message::PreVoted(_, granted) | Message::Vote(_, granted) => (message.look(), sign(*granted)),
-            Message::Appended(_, outcome, _) => {
-                (message.look(), sign(matches!(outcome, AppendResult::Accepted { .. })))
-            }
-            Message::AppendEntries(_, append) if append.entries.is_empty() => (&HEARTBEAT, Sign::None),
-            Message::PreVote(..)
-            | Message::RequestVote(..)
-            | Message::AppendEntries(..)
-            | Message::TimeoutNow(_)
-            | Message::Order(_) => (message.look(), Sign::None),
-        };
+        let is_heartbeat = matches!(message, Message::AppendEntries(_, append) if append.entries.is_empty());
+        let look = if is_heartbeat { &HEARTBEAT } else { message.look() };
         // A pre-vote belongs to no term yet.
         let tone =
             if matches!(message, Message::PreVoted(_, true)) { Tone::Good } else { Tone::nth(message.term().into()) };
-        look.glyph(sign, tone)
+        look.glyph(message.sign(), tone)
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => diagram::message_label,
-        log_content => |_, _, message| diagram::log_content(message),
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, message_label, violation});
+    forward!(log_content => |_, _, message| diagram::log_content(message));
 
     fn message_fields(message: &Message) -> Vec<Field> {
         let term = field("raft.field.term", message.term());

@@ -77,11 +77,7 @@ impl Render for Zab {
         message.look().glyph(Sign::None, tone)
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        log_content => diagram::log_content,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, log_content, violation});
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         Some(match &message.packet {

@@ -3,8 +3,7 @@
 use super::{Config, Crdt, Datatype, oracle, preview, properties};
 use consistory_kernel::{Setup, World};
 use consistory_protocol_api::blocks::why::alive;
-use consistory_protocol_api::capabilities::SettingResults;
-use consistory_protocol_api::capabilities::Testing;
+use consistory_protocol_api::capabilities::{SettingResults, Testing};
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::settings::SettingNotes;
 use consistory_protocol_api::{MutantInfo, Property, Spec, Words, forward, names_of, sticky_setup};

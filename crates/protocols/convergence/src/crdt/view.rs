@@ -48,10 +48,7 @@ impl<D: Datatype> Render for Crdt<D> {
         Some(Strip::last(D::SAYS, disk.state.data.cells().into_iter()))
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, violation});
 
     fn message_label(world: &World<Self>, message: &Message<D>) -> Option<Text> {
         Some(diagram::message_label(message, world.node_count()))

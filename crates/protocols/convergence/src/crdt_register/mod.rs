@@ -4,9 +4,8 @@ mod diagram;
 mod markers;
 mod oracle;
 
-use crate::crdt;
 use crate::crdt::{AcceptedUpdate, Config, Crdt, Datatype, Mutant, Notation, ReplicaView, Source};
-use crate::{multi_value, tracing, why};
+use crate::{crdt, multi_value, tracing, why};
 use consistory_kernel::{Cx, Parameter, choices};
 use consistory_protocol_api::blocks::causality::VectorClock;
 use consistory_protocol_api::blocks::kv::Key;

@@ -41,11 +41,8 @@ impl Render for DataSync {
         Some(Strip::set("data-sync.cells", versions(disk).into_iter().map(cell)))
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => |_, message| diagram::message_label(message),
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, violation});
+    forward!(message_label => |_, message| diagram::message_label(message));
 
     fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
         let versions = node.table.non_empty().flat_map(|entry| &entry.versions.0);

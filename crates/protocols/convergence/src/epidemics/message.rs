@@ -39,12 +39,13 @@ pub(crate) enum Message {
     },
     /// Tells the sender of rumours which of them were new.
     #[message(hollow('F', Circle), bytes = 20 + 19 * heard.len())]
+    #[message(positive = heard.iter().any(|(.., was_new)| *was_new))]
     Feedback {
         /// Each rumour's key and timestamp, and whether it was new.
         heard: Rc<[(Key, Timestamp, bool)]>,
     },
     /// Rejects a contact because the connection limit is reached.
-    #[message(hollow('B', Triangle), bytes = 20)]
+    #[message(hollow('B', Triangle), bytes = 20, negative)]
     Busy {
         /// The pushed rumours, which were ignored.
         refused: Rc<[Item]>,

@@ -26,8 +26,7 @@ pub(crate) mod topology;
 mod view;
 mod why;
 
-use consistory_kernel::Membership;
-use consistory_kernel::{MS, Parameter, Protocol, Time, choices};
+use consistory_kernel::{MS, Membership, Parameter, Protocol, Time, choices};
 use consistory_protocol_api::{Parameters, forward, mutants};
 use item::Database;
 use message::Message;

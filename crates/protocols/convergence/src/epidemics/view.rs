@@ -8,7 +8,7 @@ use super::topology::Topology;
 use super::{Dissemination, Epidemics, Rounds, diagram, theory, why};
 use consistory_kernel::{ChoiceEnum, ProcessId, Time, World};
 use consistory_protocol_api::blocks::cards::{
-    arc, data_field, field, plain_card, process_text, sign, text_field, time_field,
+    arc, data_field, field, plain_card, process_text, text_field, time_field,
 };
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::replica_table;
@@ -19,7 +19,7 @@ use consistory_protocol_api::steps::Goal;
 use consistory_protocol_api::{Glyph, Render, forward, process_name};
 use consistory_scene::{
     Arg, Board, Card, Cell, ColourScheme, Curve, Emphasis, Field, LARGE_CLUSTER_MIN, NodeGlyph, NodeStyle,
-    QuorumProgress, Sign, Text, TimerArc, Tone, text,
+    QuorumProgress, Text, TimerArc, Tone, text,
 };
 
 /// Indices into `LOOKS`.
@@ -126,26 +126,12 @@ impl Render for Epidemics {
         })
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => |_, message| diagram::message_label(message),
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, violation});
+    forward!(message_label => |_, message| diagram::message_label(message));
 
     fn glyph(message: &Message) -> Glyph {
-        let outcome = match message {
-            Message::Feedback { heard } => sign(heard.iter().any(|(.., was_new)| *was_new)),
-            Message::Busy { .. } => Sign::Minus,
-            Message::Tell { .. }
-            | Message::Ask { .. }
-            | Message::Answer { .. }
-            | Message::Compare { .. }
-            | Message::Want { .. }
-            | Message::Update { .. }
-            | Message::Mail(_) => Sign::None,
-        };
         let tone = if message.items().is_empty() { Tone::Neutral } else { State::Infective.tone() };
-        message.look().glyph(outcome, tone)
+        message.look().glyph(message.sign(), tone)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

@@ -20,6 +20,8 @@ const VARIANT: Syntax = Syntax {
         "bytes = SIZE",
         "content = VALUE",
         "label = TEXT",
+        "positive = CONDITION",
+        "negative",
         "periodic = CONDITION",
     ],
 };
@@ -41,6 +43,7 @@ pub(super) struct Kind {
     pub(super) pattern: TokenStream,
     pub(super) bytes: Option<TokenStream>,
     pub(super) label: Option<TokenStream>,
+    pub(super) sign: Option<TokenStream>,
     pub(super) periodic: Option<TokenStream>,
     pub(super) fields: Option<TokenStream>,
     pub(super) field_keys: Vec<String>,
@@ -77,6 +80,7 @@ impl Kind {
             pattern: pattern(variant),
             bytes: options.expression("bytes")?.map(size),
             label: label(&options, &name)?,
+            sign: options.at_most_one(&["positive", "negative"])?.map(sign).transpose()?,
             periodic: options.get("periodic").map(condition).transpose()?,
             fields: (!rows.is_empty()).then(|| quote!(::std::vec![#(#rows),*])),
             field_keys,
@@ -145,7 +149,16 @@ fn label(options: &Options, name: &str) -> Result<Option<TokenStream>> {
     Ok(Some(quote!(::core::option::Option::Some(#text))))
 }
 
-/// Returns the condition of `periodic = CONDITION`, or `true` for a bare `periodic`.
+fn sign(entry: &OptionEntry) -> Result<TokenStream> {
+    let is_positive = match entry.name() {
+        "positive" => condition(entry)?,
+        _ if entry.is_flag() => quote!(false),
+        _ => return Err(entry.malformed()),
+    };
+    Ok(quote!(::consistory_protocol_api::blocks::cards::sign(#is_positive)))
+}
+
+/// Returns the condition of an option such as `periodic = CONDITION`, or `true` for a bare `periodic`.
 fn condition(entry: &OptionEntry) -> Result<TokenStream> {
     if entry.is_flag() { Ok(quote!(true)) } else { Ok(entry.expression()?.to_token_stream()) }
 }

@@ -148,11 +148,14 @@ fn styled_items(options: &Options, kinds: &[Kind]) -> Result<TokenStream> {
     let field_keys: BTreeSet<&String> = kinds.iter().flat_map(|kind| &kind.field_keys).collect();
     let label = match_self(kinds, |kind| kind.label.as_ref(), Some(quote!(::core::option::Option::None)));
     let fields = match_self(kinds, |kind| kind.fields.as_ref(), Some(quote!(::std::vec::Vec::new())));
+    let sign = match_self(kinds, |kind| kind.sign.as_ref(), Some(quote!(#api::scene::Sign::None)));
     let periodic = match_self(kinds, |kind| kind.periodic.as_ref(), Some(quote!(false)));
     Ok(quote! {
         const LOOKS: &'static [#api::message_style::MessageStyle] = &[#(#styles,)* #extra_style];
         const ALIASES: &'static [(&'static str, &'static str)] = &[#(#aliases),*];
         const FIELD_KEYS: &'static [&'static str] = &[#(#field_keys),*];
+
+        fn sign(&self) -> #api::scene::Sign { #sign }
 
         fn diagram_label(&self) -> ::core::option::Option<#api::scene::Text> { #label }
 

@@ -1,8 +1,7 @@
 //! Reconstructs each node's part in the latest election from the journal. Nodes themselves keep no record of it.
 
 use super::node::Message;
-use super::notes;
-use super::{Election, Mutant};
+use super::{Election, Mutant, notes};
 use consistory_kernel::{Map, Payload, ProcessId, Set, StepId, StepKind};
 use consistory_protocol_api::blocks::why::has_mutant;
 use consistory_protocol_api::diagram::DiagramContext;

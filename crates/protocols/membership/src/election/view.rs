@@ -63,11 +63,7 @@ impl Render for Election {
         message.look().glyph(Sign::None, tone)
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => diagram::message_label,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, message_label, violation});
 
     fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
         Some(world.monitor().curve.curve(Text::key("election.says.leaders"), None))

@@ -4,13 +4,11 @@
 //! A trail is the arrow that a delivered or lost heartbeat leaves between two lanes.
 
 use super::node::{Node, PeerState, Timer};
-use super::notes;
-use super::{Config, Heartbeats, Method, properties};
+use super::{Config, Heartbeats, Method, notes, properties};
 use consistory_kernel::{MS, MessageId, ProcessId, Time, Violation, World};
 use consistory_protocol_api::blocks::conflict::{Contradiction, worded};
 use consistory_protocol_api::blocks::why::{alive, armed_timer, is_paused, local_time, node_text, nodes};
-use consistory_protocol_api::diagram::DiagramContext;
-use consistory_protocol_api::diagram::PastNote;
+use consistory_protocol_api::diagram::{DiagramContext, PastNote};
 use consistory_protocol_api::internal::timeline_diagram::{
     History, TimeAxis, aged, duration, minor_messages, round_up, timeline_diagram,
 };

@@ -1,8 +1,7 @@
 //! A node sends heartbeats and monitors those of all its peers.
 
-use super::notes;
 use super::phi::ArrivalWindow;
-use super::{Config, Heartbeats, Method, Mutant};
+use super::{Config, Heartbeats, Method, Mutant, notes};
 use crate::detection;
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Time, trace};
 use consistory_protocol_api::Message;

@@ -52,10 +52,7 @@ impl Render for Heartbeats {
         })
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        violation => |_, violation| diagram::violation(violation),
-    }
+    forward!(diagram => diagram::diagram, violation => |_, violation| diagram::violation(violation));
 
     fn glyph(message: &Message) -> Glyph {
         message.look().glyph(Sign::None, diagram::HEARTBEAT)

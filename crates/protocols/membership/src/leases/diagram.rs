@@ -3,8 +3,7 @@
 //! store's lane shows the tokens that reach the store. A trail is the arrow of a past message.
 
 use super::node::{LOCK, Message, MonitorEvent, STORE, Timer};
-use super::notes;
-use super::{Leases, Mutant, properties, view};
+use super::{Leases, Mutant, notes, properties, view};
 use consistory_kernel::notes::is_crash;
 use consistory_kernel::{Payload, ProcessId, StepKind, Time, Violation, World};
 use consistory_protocol_api::blocks::applied_log::Unhashed;

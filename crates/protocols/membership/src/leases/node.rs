@@ -20,7 +20,7 @@ pub(crate) enum Message {
     /// Requests or renews the lease. Carries the token to renew, or 0, and the worker's local time.
     #[message(filled('L', Diamond), periodic = *token > 0)]
     Acquire { token: u32, requested_at: Time },
-    #[message(hollow('L', Diamond))]
+    #[message(hollow('L', Diamond), positive)]
     Granted { token: u32, requested_at: Time },
     #[message(filled('R', Circle))]
     Read(UpdateId),
@@ -28,7 +28,7 @@ pub(crate) enum Message {
     Counter(UpdateId, u32),
     #[message(filled('W', Square))]
     Write(UpdateId, u32),
-    #[message(hollow('X', Triangle), alias = "Refused", says = "leases.says.refusal")]
+    #[message(hollow('X', Triangle), alias = "Refused", says = "leases.says.refusal", negative)]
     Rejected(u32),
 }
 

@@ -3,14 +3,11 @@
 use super::node::STORE;
 use super::{Config, Leases, Mutant, oracle, properties};
 use consistory_kernel::{Setup, World};
-use consistory_protocol_api::blocks::control_nodes;
 use consistory_protocol_api::blocks::why::alive;
-use consistory_protocol_api::capabilities::SettingResults;
-use consistory_protocol_api::capabilities::Testing;
+use consistory_protocol_api::capabilities::{SettingResults, Testing};
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::LiveMetric;
 use consistory_protocol_api::{Group, MutantInfo, Names, Property, Spec, default_setup, folder, forward, names_of};
-use consistory_scene::Placement;
 
 impl Spec for Leases {
     folder!("leases");
@@ -40,10 +37,6 @@ impl Spec for Leases {
 
     fn names(count: u16, _: &Config) -> Names {
         Names::from_groups(&[Group::single("lock"), Group::single("store"), Group::numbered("n", count - 2)])
-    }
-
-    fn place(world: &World<Self>) -> Placement {
-        control_nodes::rows(2, world.node_count())
     }
 
     /// Supports `holder n1`.

@@ -8,7 +8,7 @@ use consistory_protocol_api::capabilities::{DiagramOptions, Narration};
 use consistory_protocol_api::internal::timeline_diagram::REDRAW_INTERVAL;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{EpochName, Glyph, Render, Spec, forward, metrics};
-use consistory_scene::{Board, Card, Curve, Emphasis, Field, Sign, Text, Tone, text};
+use consistory_scene::{Board, Card, Curve, Emphasis, Field, Text, Tone, text};
 
 const TOKEN: EpochName = EpochName { word: "leases.token", number: "token" };
 
@@ -49,19 +49,11 @@ impl Render for Leases {
         }))
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => |_, message| diagram::message_label(message),
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, violation});
+    forward!(message_label => |_, message| diagram::message_label(message));
 
     fn glyph(message: &Message) -> Glyph {
-        let sign = match message {
-            Message::Granted { .. } => Sign::Plus,
-            Message::Rejected(_) => Sign::Minus,
-            Message::Acquire { .. } | Message::Read(_) | Message::Counter(..) | Message::Write(..) => Sign::None,
-        };
-        message.look().glyph(sign, Tone::epoch(token_and_value(message).0.into()))
+        message.look().glyph(message.sign(), Tone::epoch(token_and_value(message).0.into()))
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

@@ -5,8 +5,7 @@
 
 use super::members::{MemberState, Update};
 use super::node::{Message, MessageKind, MonitorEvent, Node, Timer};
-use super::notes;
-use super::{Swim, properties};
+use super::{Swim, notes, properties};
 use crate::detection::Status;
 use consistory_kernel::{Body, MessageId, Payload, ProcessId, StepId, StepKind, StepRecord, Time, Violation, World};
 use consistory_protocol_api::blocks::applied_log::Unhashed;

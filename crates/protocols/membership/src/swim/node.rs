@@ -37,7 +37,7 @@ pub(crate) enum Message {
     Ack(Packet),
     #[message(filled('R', Diamond))]
     PingReq(Packet, ProcessId),
-    #[message(hollow('N', Diamond))]
+    #[message(hollow('N', Diamond), negative)]
     Nack(Packet),
 }
 

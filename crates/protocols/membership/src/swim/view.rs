@@ -9,7 +9,7 @@ use consistory_protocol_api::blocks::cards::{count_badge, process_text, text_fie
 use consistory_protocol_api::capabilities::{LargeCluster, Narration};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{Glyph, Render, forward};
-use consistory_scene::{Board, Card, Curve, Field, Gauge, NodeGlyph, NodeStyle, Sign, Text, Tone};
+use consistory_scene::{Board, Card, Curve, Field, Gauge, NodeGlyph, NodeStyle, Text, Tone};
 
 impl Render for Swim {
     const NARRATION: Narration<Self> = Narration { data: detection::summary, ..Narration::DECISIONS };
@@ -48,15 +48,10 @@ impl Render for Swim {
         }))
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => diagram::message_label,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, message_label, violation});
 
     fn glyph(message: &Message) -> Glyph {
-        let sign = if matches!(message, Message::Nack(_)) { Sign::Minus } else { Sign::None };
-        message.look().glyph(sign, diagram::message_tone(message))
+        message.look().glyph(message.sign(), diagram::message_tone(message))
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

@@ -43,11 +43,7 @@ impl Render for Broadcast {
         Some(Text::key("kernel.timer.retry"))
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => diagram::message_label,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, message_label, violation});
 
     fn stored(disk: &Durable) -> Option<Strip> {
         let before = disk.delivered.len().saturating_sub(Strip::CELLS_MAX as usize);

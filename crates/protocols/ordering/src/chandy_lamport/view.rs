@@ -52,11 +52,7 @@ impl Render for ChandyLamport {
         }))
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => diagram::message_label,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, message_label, violation});
 
     fn glyph(message: &Message) -> Glyph {
         let tone = match message {

@@ -38,11 +38,7 @@ impl Render for Clocks {
     const DIAGRAM_OPTIONS: DiagramOptions<Self> =
         DiagramOptions { optional_details: &[diagram::VECTORS], label_without, ..DiagramOptions::DEFAULT };
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => diagram::message_label,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, message_label, violation});
 
     fn glyph(message: &Message) -> Glyph {
         message.look().glyph(Sign::None, diagram::PAST)

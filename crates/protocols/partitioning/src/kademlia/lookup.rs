@@ -8,8 +8,7 @@ use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::register::Reply;
 use consistory_protocol_api::decisions::{Decision, because};
-use consistory_scene::LARGE_CLUSTER_MIN;
-use consistory_scene::text;
+use consistory_scene::{LARGE_CLUSTER_MIN, text};
 use std::rc::Rc;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

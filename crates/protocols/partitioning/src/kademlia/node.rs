@@ -37,11 +37,11 @@ pub(crate) enum Message {
     FindValue { number: u32, key: Key },
     #[message(hollow('F', Diamond), bytes = 32 + 10 * nodes.len())]
     Nodes { number: u32, nodes: Vec<ProcessId> },
-    #[message(hollow('V', Diamond), name = "Value")]
+    #[message(hollow('V', Diamond), name = "Value", positive)]
     Found { number: u32, value: i64 },
     #[message(filled('S', Square))]
     Store { key: Key, item: Item, request: Option<(ProcessId, u32)> },
-    #[message(hollow('S', Square))]
+    #[message(hollow('S', Square), positive)]
     Stored { key: Key, request: (ProcessId, u32) },
     /// The keys of a leaving node.
     #[message(filled('H', Square), bytes = 32 + 24 * _0.len())]

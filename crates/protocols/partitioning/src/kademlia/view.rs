@@ -13,7 +13,7 @@ use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{Glyph, Names, Render, forward, metrics};
 use consistory_scene::diagram::{Chip, Table};
 use consistory_scene::{
-    BarChart, Board, Card, Cell, Emphasis, FeaturedPath, Field, LineStyle, Plot, Sign, Strip, Text, Tone, Widget, text,
+    BarChart, Board, Card, Cell, Emphasis, FeaturedPath, Field, LineStyle, Plot, Strip, Text, Tone, Widget, text,
 };
 
 /// The number of tree levels drawn on the board.
@@ -60,16 +60,11 @@ impl Render for Kademlia {
         (0..32).filter_map(bucket_field).chain(stale).collect()
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => diagram::message_label,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, message_label, violation});
 
     fn glyph(message: &Message) -> Glyph {
-        let is_success = matches!(message, Message::Found { .. } | Message::Stored { .. });
         let tone = if matches!(message, Message::Ping | Message::Pong) { Tone::Muted } else { dht::diagram::ROUTE };
-        message.look().glyph(if is_success { Sign::Plus } else { Sign::None }, tone)
+        message.look().glyph(message.sign(), tone)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

@@ -9,11 +9,9 @@ use consistory_protocol_api::blocks::numbers::permille;
 use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::capabilities::{SettingResults, Testing};
 use consistory_protocol_api::key_settings::KeySetting;
-use consistory_protocol_api::metrics::SampledMetric;
-use consistory_protocol_api::metrics::{LiveMetric, parse_counts};
+use consistory_protocol_api::metrics::{LiveMetric, SampledMetric, parse_counts};
 use consistory_protocol_api::settings::SettingNotes;
 use consistory_protocol_api::{Group, MutantInfo, Names, Property, Spec, default_setup, folder, forward, names_of};
-use consistory_scene::Placement;
 
 impl Spec for LoadBalancing {
     folder!("load-balancing");
@@ -113,10 +111,6 @@ impl Spec for LoadBalancing {
 
     fn names(count: u16, _: &Config) -> Names {
         Names::from_groups(&[Group::single("users"), Group::single("lb"), Group::numbered("n", count - FIRST_SERVER)])
-    }
-
-    fn place(world: &World<Self>) -> Placement {
-        control_nodes::rows(FIRST_SERVER, world.node_count())
     }
 
     fn order(words: &[&str], all: Names) -> Option<(Recipients, Message)> {

@@ -84,11 +84,8 @@ impl Render for LoadBalancing {
         message.look().glyph(sign, tone)
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => |_, message| diagram::message_label(message),
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, violation});
+    forward!(message_label => |_, message| diagram::message_label(message));
 
     fn message_fields(message: &Message) -> Vec<Field> {
         let Message::Request(job) = message else { return Vec::new() };

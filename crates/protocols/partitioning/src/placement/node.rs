@@ -28,6 +28,7 @@ pub(crate) enum Message {
     #[message(filled('L', Square), alias = "Bequest", says = "placement.says.bequest", bytes = 32 + 100 * _1.len())]
     Handoff(u32, Vec<u32>),
     #[message(hollow('K', Square), name = "Ack", alias = "Receipt", bytes = 32 + 4 * (has.len() + lacks.len()))]
+    #[message(positive = lacks.is_empty())]
     Receipt { epoch: u32, has: Vec<u32>, lacks: Vec<u32> },
 }
 

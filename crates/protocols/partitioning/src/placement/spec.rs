@@ -4,7 +4,6 @@ use super::node::Message;
 use super::schemes::Layout;
 use super::{Config, Mutant, Placement, Scheme, exercise, oracle, properties, view};
 use consistory_kernel::{ChoiceEnum, NodeSet, Setup, World};
-use consistory_protocol_api::blocks::control_nodes;
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::blocks::numbers::permille;
 use consistory_protocol_api::blocks::why::alive;
@@ -14,7 +13,7 @@ use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::{LiveMetric, SampledMetric};
 use consistory_protocol_api::notation::unquoted;
 use consistory_protocol_api::settings::SettingNotes;
-use consistory_protocol_api::{MutantInfo, Names, Property, Spec, default_setup, folder, forward, names_of};
+use consistory_protocol_api::{MutantInfo, Property, Spec, default_setup, folder, forward, names_of};
 use std::rc::Rc;
 
 impl Spec for Placement {
@@ -82,14 +81,6 @@ impl Spec for Placement {
         if !matches!(config.scheme, Scheme::Ring | Scheme::BoundedLoads) {
             notes.adjust("points", "placement.setting.points");
         }
-    }
-
-    fn names(count: u16, _: &Config) -> Names {
-        control_nodes::names(count)
-    }
-
-    fn place(world: &World<Self>) -> consistory_scene::Placement {
-        control_nodes::rows(1, world.node_count())
     }
 
     fn defaults() -> Setup<Self> {

@@ -5,7 +5,7 @@ use super::node::{Message, Node, Timer};
 use super::schemes::Layout;
 use super::{Placement, Scheme, diagram, why};
 use consistory_kernel::{ChoiceEnum, ProcessId, World};
-use consistory_protocol_api::blocks::cards::{count_badge, field, plain_card, sign};
+use consistory_protocol_api::blocks::cards::{count_badge, field, plain_card};
 use consistory_protocol_api::blocks::control_nodes::{MASTER, servers};
 use consistory_protocol_api::blocks::numbers::saturating_u32;
 use consistory_protocol_api::blocks::why::alive;
@@ -14,7 +14,7 @@ use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::{Goal, Situation};
 use consistory_protocol_api::{Glyph, Render, Spec, forward, metrics, names_of};
 use consistory_scene::diagram::{Chip, Table};
-use consistory_scene::{Board, Card, Emphasis, Field, Gauge, LineStyle, Plot, Sign, Text, Tone, Widget, text};
+use consistory_scene::{Board, Card, Emphasis, Field, Gauge, LineStyle, Plot, Text, Tone, Widget, text};
 use std::rc::Rc;
 
 impl Render for Placement {
@@ -56,16 +56,11 @@ impl Render for Placement {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        let outcome = if let Message::Receipt { lacks, .. } = message { sign(lacks.is_empty()) } else { Sign::None };
         let is_control = matches!(message, Message::Heartbeat { .. } | Message::Members(_));
-        message.look().glyph(outcome, if is_control { Tone::Muted } else { Tone::Neutral })
+        message.look().glyph(message.sign(), if is_control { Tone::Muted } else { Tone::Neutral })
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => diagram::message_label,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, message_label, violation});
 
     fn message_fields(message: &Message) -> Vec<Field> {
         match message {

@@ -2,8 +2,7 @@
 
 use super::message::{Cause, Message, Round, Tag, Version};
 use super::node::{ClientRequest, Completed, Node, NumberedWrite, Operation, Phase, Write, version_facts};
-use super::{Abd, Mutant, Timer, WRITER, Writers, why};
-use super::{Cx, notes};
+use super::{Abd, Cx, Mutant, Timer, WRITER, Writers, notes, why};
 use consistory_kernel::{Fact, MarkKind, NodeSet, ProcessId, Request, Response, trace};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::register::{Op, Reply};

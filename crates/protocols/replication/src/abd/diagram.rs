@@ -7,8 +7,7 @@
 use super::message::{Message, MessageKind, Tag, Version};
 use super::node::Node;
 use super::view::{tag, tag_text, tone, value_text, version_text};
-use super::{Abd, properties};
-use super::{Mutant, notes};
+use super::{Abd, Mutant, notes, properties};
 use consistory_kernel::{NodeSet, ProcessId, Violation, World};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::conflict::{Contradiction, stated};

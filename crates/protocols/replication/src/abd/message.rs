@@ -83,7 +83,7 @@ pub(crate) enum Message {
         cause: Cause,
     },
     /// Acknowledges that the replica has this version or a newer one on disk.
-    #[message(hollow('U', Circle), bytes = 28)]
+    #[message(hollow('U', Circle), bytes = 28, positive)]
     UpdateReply {
         /// The round of the update.
         round: Round,

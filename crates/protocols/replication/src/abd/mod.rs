@@ -26,10 +26,10 @@ mod view;
 mod why;
 mod write_order;
 
-use consistory_kernel::{Event, MS, Parameter, ProcessId, Protocol, Time, choices};
+use consistory_kernel::{MS, Parameter, ProcessId, Protocol, Time, choices};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::register::Op;
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use message::{Message, Version};
 use node::{Durable, Node};
 use properties::Monitor;
@@ -113,11 +113,5 @@ impl Protocol for Abd {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
-        Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => Node::start, step => Node::step);
 }

@@ -13,7 +13,7 @@ use consistory_protocol_api::capabilities::Narration;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::Quorum;
 use consistory_protocol_api::{Glyph, Render, forward, process_name};
-use consistory_scene::{Board, Card, Cell, Emphasis, Field, Sign, Text, TimerArc, Tone, text};
+use consistory_scene::{Board, Card, Cell, Emphasis, Field, Text, TimerArc, Tone, text};
 
 impl Render for Abd {
     const NARRATION: Narration<Self> = Narration {
@@ -48,14 +48,11 @@ impl Render for Abd {
         };
         let is_write_back = matches!(message, Message::Update { cause: Cause::Read, .. });
         let look = if is_write_back { &WRITE_BACK } else { message.look() };
-        look.glyph(if matches!(message, Message::UpdateReply { .. }) { Sign::Plus } else { Sign::None }, tone)
+        look.glyph(message.sign(), tone)
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => |_, message| diagram::message_label(message),
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, violation});
+    forward!(message_label => |_, message| diagram::message_label(message));
 
     fn message_fields(message: &Message) -> Vec<Field> {
         let mut fields = match message {

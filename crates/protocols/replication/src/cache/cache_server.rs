@@ -2,10 +2,9 @@
 
 use super::message::{Id, Message, Value, Write, value_fact};
 use super::node::{Serials, Timer};
-use super::notes;
 use super::strategy::Strategy;
 use super::view::entry;
-use super::{Cx, Mutant, PRIMARY, why};
+use super::{Cx, Mutant, PRIMARY, notes, why};
 use consistory_kernel::{Fact, Map, ProcessId, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::kv::Key;

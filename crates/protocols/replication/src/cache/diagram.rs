@@ -6,10 +6,9 @@
 
 use super::message::{Message, MessageKind, Value, value_fact};
 use super::node::{Node, Timer};
-use super::notes;
 use super::spec::statistics;
 use super::statistics::KeyHistory;
-use super::{CACHE, Cache, FIRST_SERVER, PRIMARY, REPLICA, properties, view};
+use super::{CACHE, Cache, FIRST_SERVER, PRIMARY, REPLICA, notes, properties, view};
 use consistory_kernel::notes::is_crash;
 use consistory_kernel::{MS, ProcessId, StepKind, Time, Violation, World};
 use consistory_protocol_api::blocks::conflict::{Contradiction, stated, worded};

@@ -55,7 +55,7 @@ pub(crate) enum Message {
     /// Carries a lease token, if the strategy has leases.
     #[message(hollow('M', Circle))]
     Miss(Id, Option<Id>),
-    #[message(hollow('W', Circle))]
+    #[message(hollow('W', Circle), negative)]
     Wait(Id),
     #[message(filled('S', Circle))]
     Set { key: Key, value: Value, token: Option<Id> },
@@ -63,7 +63,7 @@ pub(crate) enum Message {
     Put(Id, Write),
     #[message(filled('D', Triangle))]
     Delete(Id, Key),
-    #[message(hollow('A', Circle))]
+    #[message(hollow('A', Circle), positive)]
     Ack(Id),
     #[message(filled('Q', Square))]
     Query(Id, Key),
@@ -74,12 +74,12 @@ pub(crate) enum Message {
     /// The rows that changed after a position of the change log.
     #[message(filled('L', Diamond), bytes = 8 + 20 * rows.len())]
     Replicate { after: u32, rows: Vec<(Key, Row)> },
-    #[message(hollow('L', Diamond))]
+    #[message(hollow('L', Diamond), positive)]
     Replicated(u32),
     /// The keys that changed up to a position of the change log.
     #[message(filled('I', Triangle), bytes = 8 + 8 * keys.len())]
     Invalidate { keys: Vec<Key>, position: u32 },
-    #[message(hollow('I', Triangle))]
+    #[message(hollow('I', Triangle), positive)]
     Invalidated(u32),
     /// The user's command `evict`.
     #[message(filled('E', Triangle))]

@@ -19,9 +19,9 @@ mod strategy;
 mod view;
 mod why;
 
-use consistory_kernel::{ClientRules, Event, Latency, MS, Parameter, ProcessId, Protocol, Time};
+use consistory_kernel::{ClientRules, Latency, MS, Parameter, ProcessId, Protocol, Time};
 use consistory_protocol_api::blocks::register;
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use message::Message;
 use node::Timer;
 use strategy::Strategy;
@@ -120,13 +120,7 @@ impl Protocol for Cache {
         config.replication = Latency::Constant(config.lag);
     }
 
-    fn start(cx: &mut Cx<'_>, durable: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 
     fn latency<'a>(config: &'a Config, message: &Message) -> Option<&'a Latency> {
         matches!(message, Message::Replicate { .. }).then_some(&config.replication)

@@ -5,7 +5,6 @@ use super::statistics::Statistics;
 use super::strategy::Strategy;
 use super::{CACHE, Cache, Config, FIRST_SERVER, Mutant, PRIMARY, REPLICA, oracle, properties, view};
 use consistory_kernel::{Recipients, Setup, World};
-use consistory_protocol_api::blocks::control_nodes;
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::numbers::permille;
 use consistory_protocol_api::capabilities::{SettingResults, Testing};
@@ -13,7 +12,6 @@ use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::LiveMetric;
 use consistory_protocol_api::settings::SettingNotes;
 use consistory_protocol_api::{Group, MutantInfo, Names, Property, Spec, default_setup, folder, forward, names_of};
-use consistory_scene::Placement;
 
 pub(super) fn statistics(world: &World<Cache>) -> &Statistics {
     &world.monitor().statistics.0
@@ -80,10 +78,6 @@ impl Spec for Cache {
     fn names(nodes: u16, _: &Config) -> Names {
         let servers = Group::numbered("n", nodes.saturating_sub(FIRST_SERVER.0));
         Names::from_groups(&[Group::single("db"), Group::single("replica"), Group::single("cache"), servers])
-    }
-
-    fn place(world: &World<Self>) -> Placement {
-        control_nodes::rows(FIRST_SERVER.0, world.node_count())
     }
 
     /// Supports `stores cache x`, `stores db x 1` and `differs x`.

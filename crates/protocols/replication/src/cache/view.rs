@@ -12,7 +12,7 @@ use consistory_protocol_api::capabilities::{DiagramOptions, Narration};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::Goal;
 use consistory_protocol_api::{ClientOp, Glyph, Render, forward, metrics};
-use consistory_scene::{Board, Card, Cell, Emphasis, Field, Sign, Text, Tone};
+use consistory_scene::{Board, Card, Cell, Emphasis, Field, Text, Tone};
 
 impl Render for Cache {
     const NARRATION: Narration<Self> = Narration {
@@ -57,10 +57,7 @@ impl Render for Cache {
         }))
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, violation});
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         let name = message.look().name;
@@ -75,18 +72,13 @@ impl Render for Cache {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        let sign = match message {
-            Message::Ack(_) | Message::Replicated(_) | Message::Invalidated(_) => Sign::Plus,
-            Message::Wait(_) => Sign::Minus,
-            _ => Sign::None,
-        };
         let tone = match message {
             Message::Hit(_, value) | Message::Result(_, value) | Message::Set { value, .. } => tone(*value),
             Message::Put(_, write) | Message::Update(_, write) => tone(Some(write.value)),
             Message::Replicate { rows, .. } => tone(rows.last().map(|(_, row)| row.value)),
             _ => Tone::Neutral,
         };
-        message.look().glyph(sign, tone)
+        message.look().glyph(message.sign(), tone)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

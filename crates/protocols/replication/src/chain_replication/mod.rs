@@ -14,9 +14,9 @@ mod spec;
 mod view;
 mod why;
 
-use consistory_kernel::{Event, MS, Parameter, Protocol, Time};
+use consistory_kernel::{MS, Parameter, Protocol, Time};
 use consistory_protocol_api::blocks::kv;
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_protocol_api::{Parameters, forward, mutants};
 
 consistory_protocol_api::register!(ChainReplication);
 
@@ -67,11 +67,5 @@ impl Protocol for ChainReplication {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_>, disk: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, disk)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 }

@@ -4,18 +4,13 @@ use super::master::Master;
 use super::node::{Chain, Node};
 use super::{ChainReplication, Config, Mutant, oracle, properties};
 use consistory_kernel::{FaultSet, ProcessId, Setup, World};
-use consistory_protocol_api::blocks::control_nodes;
 use consistory_protocol_api::blocks::control_nodes::{MASTER, servers};
 use consistory_protocol_api::blocks::why::is_timely;
-use consistory_protocol_api::capabilities::SettingResults;
-use consistory_protocol_api::capabilities::Testing;
+use consistory_protocol_api::capabilities::{SettingResults, Testing};
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::LiveMetric;
 use consistory_protocol_api::settings::SettingNotes;
-use consistory_protocol_api::{
-    FailureModel, MutantInfo, Names, Property, Spec, default_setup, folder, forward, names_of,
-};
-use consistory_scene::Placement;
+use consistory_protocol_api::{FailureModel, MutantInfo, Property, Spec, default_setup, folder, forward, names_of};
 
 impl Spec for ChainReplication {
     folder!("chain-replication");
@@ -35,14 +30,6 @@ impl Spec for ChainReplication {
         ("lost_updates", "chain-replication.says.lost_updates", Self::lost_writes),
     ];
     const CONTROL_NODES: u16 = 1;
-
-    fn names(count: u16, _: &Config) -> Names {
-        control_nodes::names(count)
-    }
-
-    fn place(world: &World<Self>) -> Placement {
-        control_nodes::rows(1, world.node_count())
-    }
 
     fn defaults() -> Setup<Self> {
         default_setup(4, Config::default())

@@ -64,12 +64,8 @@ impl Render for ChainReplication {
         message.look().glyph(Sign::None, tone)
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => diagram::message_label,
-        log_content => |world, _, message| diagram::log_content(world, message),
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, message_label, violation});
+    forward!(log_content => |world, _, message| diagram::log_content(world, message));
 
     fn message_fields(message: &Message) -> Vec<Field> {
         let Message::Updates { after, updates, .. } = message else { return Vec::new() };

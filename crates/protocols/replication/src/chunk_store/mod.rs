@@ -14,9 +14,9 @@ mod spec;
 mod view;
 mod why;
 
-use consistory_kernel::{Event, MS, Never, Parameter, Protocol, Time, choices};
+use consistory_kernel::{MS, Never, Parameter, Protocol, Time, choices};
 use consistory_protocol_api::blocks::numbers::saturating_u32;
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use std::rc::Rc;
 
 consistory_protocol_api::register!(ChunkStore);
@@ -99,11 +99,5 @@ impl Protocol for ChunkStore {
         config.initial_chunks = racks::initial_placement(config, count, seed);
     }
 
-    fn start(cx: &mut Cx<'_>, disk: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, disk)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 }

@@ -3,13 +3,11 @@
 use super::node::Node;
 use super::{ChunkStore, Config, Mutant, PlacementPolicy, oracle, properties};
 use consistory_kernel::{Setup, World};
-use consistory_protocol_api::blocks::control_nodes;
 use consistory_protocol_api::capabilities::SettingResults;
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::LiveMetric;
 use consistory_protocol_api::settings::SettingNotes;
-use consistory_protocol_api::{MutantInfo, Names, Property, Spec, default_setup, folder, forward, names_of};
-use consistory_scene::Placement;
+use consistory_protocol_api::{MutantInfo, Property, Spec, default_setup, folder, forward, names_of};
 
 impl Spec for ChunkStore {
     folder!("chunk-store");
@@ -31,14 +29,6 @@ impl Spec for ChunkStore {
         ("recovery_ms", "chunk-store.says.recovery_ms", |world| world.monitor().recovery),
     ];
     const CONTROL_NODES: u16 = 1;
-
-    fn names(count: u16, _: &Config) -> Names {
-        control_nodes::names(count)
-    }
-
-    fn place(world: &World<Self>) -> Placement {
-        control_nodes::rows(1, world.node_count())
-    }
 
     fn defaults() -> Setup<Self> {
         default_setup(7, Config::default())

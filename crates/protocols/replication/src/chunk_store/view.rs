@@ -74,11 +74,7 @@ impl Render for ChunkStore {
         message.look().glyph(Sign::None, tone)
     }
 
-    forward! {
-    diagram => diagram::diagram,
-            message_label => diagram::message_label,
-            violation => diagram::violation,
-        }
+    forward!(diagram::{diagram, message_label, violation});
 
     fn message_fields(message: &Message) -> Vec<Field> {
         let chunks = match message {

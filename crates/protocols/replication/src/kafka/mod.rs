@@ -20,9 +20,9 @@ mod spec;
 mod view;
 mod why;
 
-use consistory_kernel::{ClientRules, Event, MS, Parameter, ParameterKind, ProcessId, Protocol, Time, choices};
+use consistory_kernel::{ClientRules, MS, Parameter, ParameterKind, ProcessId, Protocol, Time, choices};
 use consistory_protocol_api::blocks::register::{Op, Reply};
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use node::{Node, Timer};
 
 consistory_protocol_api::register!(Kafka);
@@ -125,13 +125,7 @@ impl Protocol for Kafka {
     };
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_>, disk: &Self::Durable) -> Node {
-        Node::start(cx, disk)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => Node::start, step => Node::step);
 
     fn times_out(timer: Timer) -> bool {
         matches!(timer, Timer::Session(_) | Timer::Lag(_))

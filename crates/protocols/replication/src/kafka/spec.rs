@@ -4,14 +4,12 @@ use super::broker::Broker;
 use super::message::Message;
 use super::{Acks, BROKERS_MAX, CONTROLLER, Config, Kafka, Mutant, oracle, properties};
 use consistory_kernel::{NodeSet, ProcessId, Recipients, Setup, World};
-use consistory_protocol_api::blocks::control_nodes;
 use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::capabilities::Testing;
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::LiveMetric;
 use consistory_protocol_api::settings::SettingNotes;
 use consistory_protocol_api::{Group, MutantInfo, Names, Property, Spec, default_setup, folder, forward, names_of};
-use consistory_scene::Placement;
 
 impl Spec for Kafka {
     folder!("kafka");
@@ -78,10 +76,6 @@ impl Spec for Kafka {
 
     fn names(nodes: u16, _: &Config) -> Names {
         Names::from_groups(&[Group::single("ctl"), Group::numbered("n", nodes.saturating_sub(1))])
-    }
-
-    fn place(world: &World<Self>) -> Placement {
-        control_nodes::rows(1, world.node_count())
     }
 
     /// Supports `leader`, `leader n1`, `leaders 2`, `isr n1 n2`, `eligible n3`, `leo n1 3`, `hw n1 3` and `logs equal`.

@@ -76,11 +76,7 @@ impl Render for Kafka {
         message.look().glyph(sign, tone)
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        log_content => diagram::log_content,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, log_content, violation});
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
         Some(match message {

@@ -19,6 +19,7 @@ pub(crate) enum Message {
     Replicate(Replicate),
     /// A backup's response to `Replicate`.
     #[message(hollow('R', Circle), name = "ReplicateAck", alias = "Stored", bytes = 53)]
+    #[message(positive = matches!(outcome, ReplicationOutcome::Stored { .. }))]
     Stored {
         /// The epoch of the request or, in a rejection, the sender's higher epoch.
         epoch: Epoch,
@@ -42,6 +43,7 @@ pub(crate) enum Message {
     /// The response to `Fence`.
     #[message(hollow('F', Square), name = "FenceAck", alias = "Fenced")]
     #[message(bytes = if let FenceAnswer::Promised { entries, .. } = answer { 53 + 28 * entries.len() } else { 29 })]
+    #[message(positive = matches!(answer, FenceAnswer::Promised { .. }))]
     Fenced {
         /// The epoch of the request or, in a rejection, the sender's higher epoch.
         epoch: Epoch,

@@ -31,9 +31,9 @@ mod tests;
 mod view;
 mod why;
 
-use consistory_kernel::{Choice, Event, Fingerprint, MS, Parameter, ParameterKind, Protocol, Time};
+use consistory_kernel::{Choice, Fingerprint, MS, Parameter, ParameterKind, Protocol, Time};
 use consistory_protocol_api::blocks::kv;
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use message::Message;
 use node::{Durable, Node};
 use properties::Monitor;
@@ -158,13 +158,7 @@ impl Protocol for PrimaryBackup {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
-        Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => Node::start, step => Node::step);
 
     fn times_out(timer: Timer) -> bool {
         timer == Timer::Suspect

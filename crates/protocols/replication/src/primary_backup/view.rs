@@ -6,20 +6,18 @@ use super::node::{Durable, Node, Role};
 use super::{PrimaryBackup, Timer, diagram, why};
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_protocol_api::blocks::cards::{
-    arc, field, first_entries, or_dash, plain_card, sign, store_fields, text_field, time_field, timer_fields,
-    word_field,
+    arc, field, first_entries, or_dash, plain_card, store_fields, text_field, time_field, timer_fields, word_field,
 };
 use consistory_protocol_api::blocks::command_log::entry_cell;
 use consistory_protocol_api::blocks::log_diagram::LEASE_INTERVAL;
-use consistory_protocol_api::blocks::log_view;
 use consistory_protocol_api::blocks::log_view::LogView;
 use consistory_protocol_api::blocks::replicated_log::leader;
-use consistory_protocol_api::blocks::situations;
 use consistory_protocol_api::blocks::why::nodes;
+use consistory_protocol_api::blocks::{log_view, situations};
 use consistory_protocol_api::capabilities::{DiagramOptions, Narration};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, forward, process_name};
-use consistory_scene::{Card, Cell, Emphasis, Field, Matrix, QuorumProgress, Sign, Strip, Text, TimerArc, Tone, text};
+use consistory_scene::{Card, Cell, Emphasis, Field, Matrix, QuorumProgress, Strip, Text, TimerArc, Tone, text};
 
 /// The translation key for a time.
 const TIME: &str = "primary-backup.time";
@@ -67,22 +65,14 @@ impl Render for PrimaryBackup {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        let sign = match message {
-            Message::Replicate(_) | Message::Fence { .. } => Sign::None,
-            Message::Stored { outcome, .. } => sign(matches!(outcome, ReplicationOutcome::Stored { .. })),
-            Message::Fenced { answer, .. } => sign(matches!(answer, FenceAnswer::Promised { .. })),
-        };
         let is_heartbeat = matches!(message, Message::Replicate(shipped) if shipped.entries.is_empty());
         let look = if is_heartbeat { &HEARTBEAT } else { message.look() };
-        look.glyph(sign, Tone::nth(u64::from(message.epoch().round)))
+        look.glyph(message.sign(), Tone::nth(u64::from(message.epoch().round)))
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => |_, message| diagram::message_label(message),
-        log_content => |_, _, message| diagram::log_content(message),
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, violation});
+    forward!(message_label => |_, message| diagram::message_label(message));
+    forward!(log_content => |_, _, message| diagram::log_content(message));
 
     fn message_fields(message: &Message) -> Vec<Field> {
         let mut fields = vec![epoch_field(message.epoch())];

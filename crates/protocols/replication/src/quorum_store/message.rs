@@ -34,7 +34,7 @@ pub(crate) enum Message {
         kept: Rc<VersionSet>,
     },
     /// Acknowledges that a write is on disk.
-    #[message(hollow('W', Circle), bytes = 30)]
+    #[message(hollow('W', Circle), bytes = 30, positive)]
     Ack {
         /// The round of the write.
         round: Round,
@@ -73,7 +73,7 @@ pub(crate) enum Message {
         kept: Rc<VersionSet>,
     },
     /// Acknowledges that a handoff is on the owner's disk.
-    #[message(hollow('H', Triangle), name = "HandoffAck", alias = "Taken", bytes = 20 + size(kept))]
+    #[message(hollow('H', Triangle), name = "HandoffAck", alias = "Taken", bytes = 20 + size(kept), positive)]
     Taken {
         key: Key,
         /// The versions that were delivered.

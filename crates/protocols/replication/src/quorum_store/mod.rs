@@ -32,8 +32,8 @@ mod view;
 mod why;
 mod write_log;
 
-use consistory_kernel::{Event, Latency, MS, Parameter, Protocol, Time, choices};
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_kernel::{Latency, MS, Parameter, Protocol, Time, choices};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use message::Message;
 use node::{Durable, Node};
 use op::Op;
@@ -163,13 +163,7 @@ impl Protocol for QuorumStore {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
-        Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => Node::start, step => Node::step);
 
     fn latency<'a>(config: &'a Config, message: &Message) -> Option<&'a Latency> {
         match message {

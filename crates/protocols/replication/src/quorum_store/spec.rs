@@ -1,8 +1,7 @@
 //! Describes the quorum store to the registry: defaults, notes on settings, conditions and metrics.
 
 use super::version::VersionSet;
-use super::{Config, Fanout, QuorumStore, Versioning, oracle, properties, ring};
-use super::{Mutant, value};
+use super::{Config, Fanout, Mutant, QuorumStore, Versioning, oracle, properties, ring, value};
 use consistory_kernel::{ProcessId, Set, Setup, World};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::why::alive;

@@ -4,9 +4,8 @@ use super::coordinator::Operation;
 use super::message::Message;
 use super::node::{Durable, Node};
 use super::op::{Op, content, contents};
-use super::value;
 use super::version::{Actor, Context, Dot, Version, VersionSet};
-use super::{QuorumStore, Timer, Versioning, diagram, why};
+use super::{QuorumStore, Timer, Versioning, diagram, value, why};
 use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::cards::{
     arc, data_field, field, plain_card, process_text, text_field, time_field,
@@ -17,9 +16,7 @@ use consistory_protocol_api::capabilities::Narration;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::Goal;
 use consistory_protocol_api::{ClientOp, Glyph, Render, forward, process_name};
-use consistory_scene::{
-    Arg, Board, Card, Cell, Emphasis, Field, QuorumProgress, Sign, Strip, Text, TimerArc, Tone, text,
-};
+use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Field, QuorumProgress, Strip, Text, TimerArc, Tone, text};
 
 /// The maximum number of values on a badge.
 const BADGE_VALUES_MAX: usize = 3;
@@ -68,15 +65,10 @@ impl Render for QuorumStore {
 
     fn glyph(message: &Message) -> Glyph {
         let newest = message.kept().and_then(|(_, version_set)| version_set.newest());
-        let is_ack = matches!(message, Message::Ack { .. } | Message::Taken { .. });
-        message.look().glyph(if is_ack { Sign::Plus } else { Sign::None }, newest.map_or(Tone::Neutral, tone))
+        message.look().glyph(message.sign(), newest.map_or(Tone::Neutral, tone))
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => diagram::message_label,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, message_label, violation});
 
     fn message_fields(message: &Message) -> Vec<Field> {
         let mut fields = match (message, message.kept()) {

@@ -24,7 +24,7 @@ mod why;
 
 use consistory_kernel::{ClientRules, MS, Parameter, ProcessId, Protocol, Time, choices};
 use consistory_protocol_api::blocks::register;
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_protocol_api::{Parameters, forward, mutants};
 
 consistory_protocol_api::register!(Outbox);
 
@@ -118,11 +118,5 @@ impl Protocol for Outbox {
     };
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_>, durable: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Self::Node, input: consistory_kernel::Event<Self>) {
-        node.step(cx, input);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 }

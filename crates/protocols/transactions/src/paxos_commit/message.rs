@@ -55,7 +55,7 @@ pub(crate) enum Message {
     Work { txn: TxnId, actions: Vec<Action> },
     /// The response to `Work`.
     #[message(hollow('W', Circle), name = "WorkDone", alias = "Worked", says = "transaction.says.worked")]
-    #[message(bytes = 35 + 9 * reads.as_ref().map_or(0, Vec::len))]
+    #[message(bytes = 35 + 9 * reads.as_ref().map_or(0, Vec::len), positive = reads.is_some())]
     Worked {
         txn: TxnId,
         /// The RM's incarnation (boot count).
@@ -65,7 +65,7 @@ pub(crate) enum Message {
     },
     /// An alternative response to `Work`: the RM has already prepared the same operation, as executed by an earlier
     /// incarnation of the home node.
-    #[message(hollow('E', Circle), name = "Duplicate", alias = "Earlier", bytes = 31 + head.size())]
+    #[message(hollow('E', Circle), name = "Duplicate", alias = "Earlier", bytes = 31 + head.size(), negative)]
     Earlier {
         /// The transaction that the RM was asked to execute.
         txn: TxnId,
@@ -96,7 +96,7 @@ pub(crate) enum Message {
         accepted: Accepted,
     },
     /// A request to accept: from an RM for its own instance in ballot 0, or from a leader for all instances.
-    #[message(filled('2', Circle), bytes = 30 + head.size() + 3 * votes.len())]
+    #[message(filled('2', Circle), bytes = 30 + head.size() + 3 * votes.len(), positive = are_prepared(votes))]
     Phase2a {
         head: Rc<TxnHeader>,
         ballot: Ballot,
@@ -104,7 +104,7 @@ pub(crate) enum Message {
         votes: Votes,
     },
     /// An acceptor has accepted the values.
-    #[message(hollow('2', Circle), bytes = 40 + 3 * votes.len())]
+    #[message(hollow('2', Circle), bytes = 40 + 3 * votes.len(), positive = are_prepared(votes))]
     Phase2b {
         txn: TxnId,
         ballot: Ballot,
@@ -112,7 +112,7 @@ pub(crate) enum Message {
         votes: Votes,
     },
     /// An acceptor has promised a higher ballot.
-    #[message(hollow('N', Diamond), bytes = 50)]
+    #[message(hollow('N', Diamond), bytes = 50, negative)]
     Nack {
         txn: TxnId,
         /// The rejected ballot.
@@ -122,6 +122,7 @@ pub(crate) enum Message {
     },
     /// Commit or Abort: the decision, from any node that knows it.
     #[message(filled('D', Diamond), says = "transaction.says.decision", bytes = 31)]
+    #[message(positive = *outcome == TxnOutcome::Commit)]
     Decision { txn: TxnId, outcome: TxnOutcome },
     /// A prepared RM requests the decision.
     #[message(filled('?', Triangle), bytes = 20 + head.size())]
@@ -167,4 +168,8 @@ impl Message {
             | Self::DecisionReq { .. } => None,
         }
     }
+}
+
+fn are_prepared(votes: &Votes) -> bool {
+    votes.values().all(|value| *value == Value::Prepared)
 }

@@ -40,8 +40,8 @@ mod why;
 use crate::atomic_commit::TxnId;
 use crate::atomic_commit::op::Transaction;
 use crate::atomic_commit::spec::{STAGGER, TIMEOUT};
-use consistory_kernel::{ClientRules, Event, MS, Parameter, Protocol, Time, choices};
-use consistory_protocol_api::Parameters;
+use consistory_kernel::{ClientRules, MS, Parameter, Protocol, Time, choices};
+use consistory_protocol_api::{Parameters, forward};
 use message::Message;
 use mutants::Mutant;
 use node::Node;
@@ -150,13 +150,7 @@ impl Protocol for PaxosCommit {
     const DECIDED: Option<u8> = Some(crate::atomic_commit::checker::COMMITTED);
     const CLIENTS: ClientRules<Self> = ClientRules { has_one_server: true, ..ClientRules::DEFAULT };
 
-    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
-        Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => Node::start, step => Node::step);
 
     fn times_out(timer: Timer) -> bool {
         match timer {

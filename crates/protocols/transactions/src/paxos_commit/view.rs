@@ -21,7 +21,7 @@ use consistory_protocol_api::blocks::why::{names, number};
 use consistory_protocol_api::capabilities::Narration;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{Glyph, Render, forward, names_of};
-use consistory_scene::{Arg, Card, Emphasis, Field, QuorumProgress, Sign, Text, Tone, text};
+use consistory_scene::{Arg, Card, Emphasis, Field, QuorumProgress, Text, Tone, text};
 
 impl Render for PaxosCommit {
     const NARRATION: Narration<Self> = Narration {
@@ -38,31 +38,20 @@ impl Render for PaxosCommit {
         card
     }
 
-    forward! {
-        message_label => diagram::message_label,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{message_label, violation});
 
     fn glyph(message: &Message) -> Glyph {
-        let look = message.look();
-        let sign = match message {
-            Message::Decision { outcome, .. } => {
-                return look.glyph(sign(*outcome == TxnOutcome::Commit), outcome_tone(*outcome));
-            }
-            Message::Phase1b { accepted, .. } if !accepted.is_empty() => {
-                sign(accepted.values().all(|(_, value)| *value == Value::Prepared))
-            }
-            Message::Work { .. }
-            | Message::BeginCommit { .. }
-            | Message::Prepare { .. }
-            | Message::Phase1a { .. }
-            | Message::Phase1b { .. }
-            | Message::DecisionReq { .. } => Sign::None,
-            Message::Worked { reads, .. } => sign(reads.is_some()),
-            Message::Phase2a { votes, .. } | Message::Phase2b { votes, .. } => sign(are_prepared(votes)),
-            Message::Earlier { .. } | Message::Nack { .. } => Sign::Minus,
+        if let Message::Decision { outcome, .. } = message {
+            return message.look().glyph(message.sign(), outcome_tone(*outcome));
+        }
+        let sign = if let Message::Phase1b { accepted, .. } = message
+            && !accepted.is_empty()
+        {
+            sign(accepted.values().all(|(_, value)| *value == Value::Prepared))
+        } else {
+            message.sign()
         };
-        look.glyph(sign, Self::tone_of(message))
+        message.look().glyph(sign, Self::tone_of(message))
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -257,10 +246,6 @@ fn dots(roles: Roles, node: &Node) -> Option<QuorumProgress> {
     let waiting = node.ballots.values().find(|acceptor_state| !acceptor_state.pending.is_empty())?;
     let total = waiting.head.members.len();
     Some(QuorumProgress { have: count(total - waiting.missing()), quorum: count(total), total: count(total) })
-}
-
-fn are_prepared(votes: &Votes) -> bool {
-    votes.values().all(|value| *value == Value::Prepared)
 }
 
 /// Returns the fields for a transaction's number of RMs, home node and leader.

@@ -18,8 +18,8 @@ mod undo;
 mod view;
 mod why;
 
-use consistory_kernel::{ClientRules, Event, MS, Parameter, Ppm, ProcessId, Protocol, Time, choices};
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_kernel::{ClientRules, MS, Parameter, Ppm, ProcessId, Protocol, Time, choices};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use std::rc::Rc;
 
 consistory_protocol_api::register!(Saga);
@@ -91,11 +91,5 @@ impl Protocol for Saga {
 
     const CLIENTS: ClientRules<Self> = ClientRules { has_one_server: true, ..ClientRules::DEFAULT };
 
-    fn start(cx: &mut Cx<'_>, durable: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 }

@@ -21,14 +21,14 @@ pub(crate) enum Message {
     Do(u32, Vec<Action>, u32),
     /// The step's read results, or `None` if it was rejected.
     #[message(hollow('D', Square), name = "StepReply", alias = "Done")]
-    #[message(bytes = 25 + 9 * _1.as_ref().map_or(0, Vec::len))]
+    #[message(bytes = 25 + 9 * _1.as_ref().map_or(0, Vec::len), positive = _1.is_some())]
     Done(u32, Option<Vec<Option<i64>>>),
     #[message(filled('U', Triangle))]
     Undo(u32),
     #[message(filled('F', Circle))]
     Confirm(u32),
     /// The response to `Undo` or `Confirm`: whether it succeeded.
-    #[message(hollow('A', Circle), name = "Ack", alias = "Settled")]
+    #[message(hollow('A', Circle), name = "Ack", alias = "Settled", positive = *_1)]
     Settled(u32, bool),
 }
 

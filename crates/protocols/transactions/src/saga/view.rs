@@ -6,7 +6,7 @@ use super::participant::{Record, StepStatus};
 use super::{COORDINATOR, Saga, diagram, step_names, why};
 use crate::atomic_commit::op::{Action, Transaction, values_text};
 use consistory_kernel::{ProcessId, World};
-use consistory_protocol_api::blocks::cards::{arc, data_field, field, first_entries, plain_card, sign};
+use consistory_protocol_api::blocks::cards::{arc, data_field, field, first_entries, plain_card};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::blocks::why::nodes;
@@ -14,7 +14,7 @@ use consistory_protocol_api::capabilities::Narration;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::Goal;
 use consistory_protocol_api::{ClientOp, Glyph, Render, forward};
-use consistory_scene::{Board, Card, Cell, Emphasis, Field, Sign, Strip, Text, Tone, Widget};
+use consistory_scene::{Board, Card, Cell, Emphasis, Field, Strip, Text, Tone, Widget};
 
 impl Message {
     pub(super) fn id(&self) -> u32 {
@@ -68,18 +68,9 @@ impl Render for Saga {
         Some(Strip::last("saga.cells", cells.into_iter()))
     }
 
-    forward! {
-        diagram => diagram::diagram,
-        message_label => diagram::message_label,
-        violation => diagram::violation,
-    }
+    forward!(diagram::{diagram, message_label, violation});
 
     fn glyph(message: &Message) -> Glyph {
-        let sign = match message {
-            Message::Done(_, reads) => sign(reads.is_some()),
-            Message::Settled(_, is_done) => sign(*is_done),
-            Message::Do(..) | Message::Undo(_) | Message::Confirm(_) => Sign::None,
-        };
         let tone = match message {
             Message::Done(_, Some(reads)) if !reads.is_empty() => Tone::Client,
             Message::Do(..) | Message::Done(..) => diagram::STEP_TONE,
@@ -87,7 +78,7 @@ impl Render for Saga {
             Message::Confirm(_) => Tone::Good,
             Message::Settled(..) => Tone::Neutral,
         };
-        message.look().glyph(sign, tone)
+        message.look().glyph(message.sign(), tone)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

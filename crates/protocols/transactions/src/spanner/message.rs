@@ -109,12 +109,12 @@ pub(crate) enum Message {
     Time([Time; 3]),
     #[message(filled('V', Diamond))]
     RequestVote(u32, Position),
-    #[message(hollow('V', Diamond))]
+    #[message(hollow('V', Diamond), positive)]
     Vote(u32),
     #[message(filled('A', Circle), periodic = _0.entries.is_empty())]
     Append(Append),
     /// The response to `Append`: the term, the outcome, and a time until which the lease vote certainly lasts.
-    #[message(hollow('A', Circle))]
+    #[message(hollow('A', Circle), positive = matches!(_1, AppendResult::Accepted { .. }))]
     Appended(u32, AppendResult, Time),
     #[message(filled('R', Square))]
     Read(TxnId, Vec<Access>),
@@ -122,13 +122,13 @@ pub(crate) enum Message {
     Values(TxnId, Vec<(Key, Version)>),
     #[message(filled('P', Square))]
     Prepare(TxnId, Vec<Access>),
-    #[message(hollow('P', Square))]
+    #[message(hollow('P', Square), positive)]
     Prepared(TxnId, Time),
     #[message(filled('W', Triangle))]
     Wound(TxnId),
     #[message(filled('I', Triangle))]
     Inquire(TxnId),
-    #[message(filled('D', Square))]
+    #[message(filled('D', Square), positive = _1.is_some())]
     Decision(TxnId, Option<Time>),
     #[message(filled('S', Diamond))]
     ReadAt(ReadId, Vec<Key>),

@@ -24,8 +24,8 @@ mod view;
 mod why;
 
 use super::atomic_commit::op::Transaction;
-use consistory_kernel::{ClientRules, Event, MS, Parameter, Ppm, ProcessId, Protocol, Time};
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_kernel::{ClientRules, MS, Parameter, Ppm, ProcessId, Protocol, Time};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use layout::Layout;
 use node::Timer;
 
@@ -117,13 +117,7 @@ impl Protocol for Spanner {
         config.layout = Layout::new(nodes, config.shards);
     }
 
-    fn start(cx: &mut Cx<'_>, durable: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 
     fn times_out(timer: Timer) -> bool {
         matches!(timer, Timer::Election | Timer::Respond)

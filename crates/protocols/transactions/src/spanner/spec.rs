@@ -14,6 +14,7 @@ use consistory_protocol_api::metrics::LiveMetric;
 use consistory_protocol_api::oracle::{FinalState, OracleError, require};
 use consistory_protocol_api::settings::SettingNotes;
 use consistory_protocol_api::{FailureModel, MutantInfo, Names, Property, Spec, default_setup, folder, names_of};
+use consistory_scene::Placement;
 
 impl Spec for Spanner {
     folder!("spanner");
@@ -56,6 +57,11 @@ impl Spec for Spanner {
 
     fn names(nodes: u16, config: &Config) -> Names {
         Layout::new(nodes, config.shards).names()
+    }
+
+    /// Each shard gets a row, below the time master.
+    fn place(world: &World<Self>) -> Placement {
+        Placement::Rows(names_of(world).rows())
     }
 
     /// Supports `ready`, `leader x1`, `prepared y1`, `committing x1` and `stores x1 x 5`.

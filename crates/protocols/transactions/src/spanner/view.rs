@@ -7,7 +7,7 @@ use super::node::{Node, Timer};
 use super::{MASTER, Spanner, clock_diagram, diagram, stalls, why};
 use crate::atomic_commit::op::values_text;
 use consistory_kernel::{MS, ProcessId, Time, World};
-use consistory_protocol_api::blocks::cards::{field, first_entries, plain_card, sign, text_field, timer_arc};
+use consistory_protocol_api::blocks::cards::{field, first_entries, plain_card, text_field, timer_arc};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{key_value, listed, named, named_list, named_text, plain_list};
 use consistory_protocol_api::blocks::raft::rules::AppendResult;
@@ -18,9 +18,9 @@ use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::timeline_diagram::duration;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::settings::SettingNotes;
-use consistory_protocol_api::{Glyph, Render, forward, metrics, names_of};
+use consistory_protocol_api::{Render, forward, metrics, names_of};
 use consistory_scene::diagram::Diagram;
-use consistory_scene::{Board, Card, Cell, Emphasis, Field, Sign, Text, Tone, text};
+use consistory_scene::{Board, Card, Cell, Emphasis, Field, Text, Tone, text};
 
 impl Render for Spanner {
     const NARRATION: Narration<Self> = Narration { data: why::data, run_notes, ..Narration::DECISIONS };
@@ -105,16 +105,6 @@ impl Render for Spanner {
             Message::Decision(_, None) => record("spanner.diagram.message.abort"),
             Message::ReadAt(id, keys) => named(name, format_args!("{} {}", listed(keys, 8), at(&id.timestamp))),
         })
-    }
-
-    fn glyph(message: &Message) -> Glyph {
-        let sign = match message {
-            Message::Vote(_) | Message::Prepared(..) => Sign::Plus,
-            Message::Appended(_, outcome, _) => sign(matches!(outcome, AppendResult::Accepted { .. })),
-            Message::Decision(_, timestamp) => sign(timestamp.is_some()),
-            _ => Sign::None,
-        };
-        message.look().glyph(sign, Tone::Neutral)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

@@ -17,7 +17,7 @@ pub(crate) enum Message {
     Work { txn: TxnId, actions: Vec<Action> },
     /// The response to `Work`.
     #[message(hollow('W', Circle), name = "WorkDone", alias = "Worked", says = "transaction.says.worked")]
-    #[message(bytes = 35 + 9 * reads.as_ref().map_or(0, Vec::len))]
+    #[message(bytes = 35 + 9 * reads.as_ref().map_or(0, Vec::len), positive = reads.is_some())]
     Worked {
         txn: TxnId,
         /// The participant's incarnation (boot count).
@@ -29,16 +29,17 @@ pub(crate) enum Message {
     #[message(filled('V', Square), says = "transaction.says.vote_req", bytes = 30 + 6 * members.len())]
     VoteReq { txn: TxnId, members: Vec<Member> },
     /// A participant votes: YES or NO.
-    #[message(hollow('V', Square), says = "transaction.says.vote", bytes = 31)]
+    #[message(hollow('V', Square), says = "transaction.says.vote", bytes = 31, positive = *vote != Vote::No)]
     Vote { txn: TxnId, vote: Vote },
     /// All have voted yes: PRE-COMMIT.
     #[message(filled('P', Square))]
     PreCommit { txn: TxnId },
     /// ACK: the response to PRE-COMMIT.
-    #[message(hollow('P', Square))]
+    #[message(hollow('P', Square), positive)]
     Ack { txn: TxnId },
     /// COMMIT or ABORT: the decision, from any process that knows it.
     #[message(filled('D', Diamond), says = "transaction.says.decision", bytes = 31)]
+    #[message(positive = *outcome == TxnOutcome::Commit)]
     Decision { txn: TxnId, outcome: TxnOutcome },
     /// UR-ELECTED: the sender believes the receiver to be the first operational process.
     #[message(filled('E', Triangle), name = "UrElected", alias = "Elected")]

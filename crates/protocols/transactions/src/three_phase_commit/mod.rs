@@ -35,8 +35,8 @@ use crate::atomic_commit::TxnId;
 use crate::atomic_commit::op::Transaction;
 use crate::atomic_commit::placement::Placement;
 use crate::atomic_commit::spec::{STAGGER, TIMEOUT};
-use consistory_kernel::{ClientRules, Event, Latency, MS, Parameter, ProcessId, Protocol, Time};
-use consistory_protocol_api::Parameters;
+use consistory_kernel::{ClientRules, Latency, MS, Parameter, ProcessId, Protocol, Time};
+use consistory_protocol_api::{Parameters, forward};
 use message::Message;
 use mutants::Mutant;
 use node::Node;
@@ -133,13 +133,7 @@ impl Protocol for ThreePhaseCommit {
     const DECIDED: Option<u8> = Some(crate::atomic_commit::checker::COMMITTED);
     const CLIENTS: ClientRules<Self> = ClientRules { has_one_server: true, ..ClientRules::DEFAULT };
 
-    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
-        Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => Node::start, step => Node::step);
 
     fn times_out(timer: Timer) -> bool {
         match timer {

@@ -9,9 +9,9 @@ use crate::atomic_commit::diagram::{CommitDiagram, Phase, evidence};
 use crate::atomic_commit::members::render_members;
 use crate::atomic_commit::site::LogRecord;
 use crate::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
-use crate::atomic_commit::{TxnOutcome, Vote, view};
+use crate::atomic_commit::{TxnOutcome, view};
 use consistory_kernel::{ProcessId, World};
-use consistory_protocol_api::blocks::cards::{field, process_text, sign, text_field, word_field};
+use consistory_protocol_api::blocks::cards::{field, process_text, text_field, word_field};
 use consistory_protocol_api::blocks::why::comma_list;
 use consistory_protocol_api::capabilities::Narration;
 use consistory_protocol_api::message_style::StyledMessage;
@@ -29,24 +29,11 @@ impl Render for ThreePhaseCommit {
     forward!(message_label => diagram::message_label, violation => evidence::violation);
 
     fn glyph(message: &Message) -> Glyph {
-        let look = message.look();
-        let sign = match message {
-            Message::Decision { outcome, .. } => {
-                return look.glyph(sign(*outcome == TxnOutcome::Commit), outcome_tone(*outcome));
-            }
-            Message::Work { .. }
-            | Message::DecisionReq { .. }
-            | Message::Recovering { .. }
-            | Message::VoteReq { .. }
-            | Message::PreCommit { .. }
-            | Message::Elected { .. }
-            | Message::StateReq { .. } => Sign::None,
-            Message::Ack { .. } => Sign::Plus,
-            Message::Worked { reads, .. } => sign(reads.is_some()),
-            Message::Vote { vote, .. } => sign(*vote != Vote::No),
-            Message::State { state, .. } => state_sign(*state),
-        };
-        look.glyph(sign, Self::tone_of(message))
+        if let Message::Decision { outcome, .. } = message {
+            return message.look().glyph(message.sign(), outcome_tone(*outcome));
+        }
+        let sign = if let Message::State { state, .. } = message { state_sign(*state) } else { message.sign() };
+        message.look().glyph(sign, Self::tone_of(message))
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

@@ -16,7 +16,7 @@ pub(crate) enum Message {
     Work { txn: TxnId, actions: Vec<Action> },
     /// The response to `Work`.
     #[message(hollow('W', Circle), name = "WorkDone", alias = "Worked", says = "transaction.says.worked")]
-    #[message(bytes = 35 + 9 * reads.as_ref().map_or(0, Vec::len))]
+    #[message(bytes = 35 + 9 * reads.as_ref().map_or(0, Vec::len), positive = reads.is_some())]
     Worked {
         txn: TxnId,
         /// The participant's incarnation (boot count).
@@ -44,13 +44,14 @@ pub(crate) enum Message {
     #[message(filled('V', Square), says = "transaction.says.vote_req", bytes = 30 + 6 * members.len())]
     VoteReq { txn: TxnId, members: Vec<Member> },
     /// A participant votes.
-    #[message(hollow('V', Square), says = "transaction.says.vote", bytes = 31)]
+    #[message(hollow('V', Square), says = "transaction.says.vote", bytes = 31, positive = *vote != Vote::No)]
     Vote { txn: TxnId, vote: Vote },
     /// COMMIT or ABORT: the decision, from any process that knows it.
     #[message(filled('D', Diamond), says = "transaction.says.decision", bytes = 31)]
+    #[message(positive = *outcome == TxnOutcome::Commit)]
     Decision { txn: TxnId, outcome: TxnOutcome },
     /// A participant acknowledges the decision and will not request it again.
-    #[message(hollow('K', Diamond))]
+    #[message(hollow('K', Diamond), positive)]
     Ack { txn: TxnId },
     /// DECISION-REQ: an in-doubt participant requests the decision.
     #[message(filled('?', Triangle), bytes = 34)]
@@ -60,7 +61,7 @@ pub(crate) enum Message {
         life: u32,
     },
     /// The response to DECISION-REQ from a participant that does not know the decision.
-    #[message(hollow('?', Triangle))]
+    #[message(hollow('?', Triangle), negative)]
     Uncertain { txn: TxnId },
 }
 

@@ -36,8 +36,8 @@ use crate::atomic_commit::op::Transaction;
 use crate::atomic_commit::placement::Placement;
 use crate::atomic_commit::spec::{STAGGER, TIMEOUT};
 use crate::atomic_commit::{TxnId, TxnOutcome};
-use consistory_kernel::{ClientRules, Event, MS, Parameter, ProcessId, Protocol, Time, choices};
-use consistory_protocol_api::Parameters;
+use consistory_kernel::{ClientRules, MS, Parameter, ProcessId, Protocol, Time, choices};
+use consistory_protocol_api::{Parameters, forward};
 use message::Message;
 use mutants::Mutant;
 use node::Node;
@@ -201,13 +201,7 @@ impl Protocol for TwoPhaseCommit {
     const DECIDED: Option<u8> = Some(crate::atomic_commit::checker::COMMITTED);
     const CLIENTS: ClientRules<Self> = ClientRules { has_one_server: true, ..ClientRules::DEFAULT };
 
-    fn start(cx: &mut Cx<'_>, durable: &Durable) -> Node {
-        Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_>, node: &mut Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => Node::start, step => Node::step);
 
     fn times_out(timer: Timer) -> bool {
         match timer {

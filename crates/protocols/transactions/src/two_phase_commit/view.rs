@@ -12,12 +12,12 @@ use crate::atomic_commit::site::LogRecord;
 use crate::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
 use crate::atomic_commit::{TxnOutcome, Vote, view};
 use consistory_kernel::{ProcessId, World};
-use consistory_protocol_api::blocks::cards::{sign, word_field};
+use consistory_protocol_api::blocks::cards::word_field;
 use consistory_protocol_api::blocks::why::{names, number};
 use consistory_protocol_api::capabilities::Narration;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{Glyph, Render, forward};
-use consistory_scene::{Card, Emphasis, Field, QuorumProgress, Sign, Text, Tone, text};
+use consistory_scene::{Card, Emphasis, Field, QuorumProgress, Text, Tone, text};
 
 impl Render for TwoPhaseCommit {
     const NARRATION: Narration<Self> = Narration {
@@ -34,22 +34,10 @@ impl Render for TwoPhaseCommit {
     forward!(message_label => diagram::message_label, violation => evidence::violation);
 
     fn glyph(message: &Message) -> Glyph {
-        let look = message.look();
-        let sign = match message {
-            Message::Decision { outcome, .. } => {
-                return look.glyph(sign(*outcome == TxnOutcome::Commit), outcome_tone(*outcome));
-            }
-            Message::Work { .. }
-            | Message::Hello { .. }
-            | Message::BeginCommit { .. }
-            | Message::VoteReq { .. }
-            | Message::DecisionReq { .. } => Sign::None,
-            Message::Ack { .. } => Sign::Plus,
-            Message::Worked { reads, .. } => sign(reads.is_some()),
-            Message::Vote { vote, .. } => sign(*vote != Vote::No),
-            Message::Uncertain { .. } => Sign::Minus,
-        };
-        look.glyph(sign, Self::tone_of(message))
+        if let Message::Decision { outcome, .. } = message {
+            return message.look().glyph(message.sign(), outcome_tone(*outcome));
+        }
+        message.look().glyph(message.sign(), Self::tone_of(message))
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

@@ -4,10 +4,9 @@
 //! commit. A seat is one place in a drawn certificate, which a matching message fills.
 
 use super::{Column, Focus, reply_text};
-use crate::pbft::Pbft;
 use crate::pbft::message::{Message, MessageKind, Phase};
-use crate::pbft::notes;
 use crate::pbft::view::{message_tone, request_tone};
+use crate::pbft::{Pbft, notes};
 use consistory_kernel::{Body, Flight, MessageId, Opaque, ProcessId, Set, StepKind};
 use consistory_protocol_api::blocks::kv::Reply;
 use consistory_protocol_api::blocks::why::nodes;

@@ -7,11 +7,10 @@
 //! `b / 2`, and its sibling is `b ^ 1`.
 
 use super::{DIFFERS, SENT, WIDE_CARD, entry_tile, stored};
-use crate::data_sync::DataSync;
 use crate::data_sync::node::Message;
-use crate::data_sync::notes;
 use crate::data_sync::properties::TreeComparison;
 use crate::data_sync::table::Table;
+use crate::data_sync::{DataSync, notes};
 use consistory_kernel::{Map, ProcessId, World};
 use consistory_protocol_api::blocks::versions::Version;
 use consistory_protocol_api::blocks::why::number;

@@ -13,10 +13,9 @@ pub(super) use evidence::violation;
 
 use super::coordinator::ReplicaRequest;
 use super::message::{Message, MessageKind};
-use super::notes;
 use super::op::{Op, Reply, contents, values};
 use super::version::{Version, VersionSet};
-use super::{QuorumStore, Versioning, ring, value, view};
+use super::{QuorumStore, Versioning, notes, ring, value, view};
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{named, named_list, plain_label};

@@ -40,13 +40,6 @@ struct WorkerTask<'a> {
     is_finished: bool,
 }
 
-struct Rollback {
-    /// The step that the computation had reached before the rollback.
-    from: u32,
-    /// The step of the restored checkpoint.
-    to: u32,
-}
-
 /// The recent history of the job.
 struct Job<'a> {
     world: &'a World<Checkpoints>,
@@ -223,7 +216,7 @@ impl<'a> Job<'a> {
         let mut recovery = Vec::new();
         for ((worker, tasks), lane) in workers.iter().zip(worker_lanes) {
             let saved_at = self.recovery_time(tasks).unwrap_or(0);
-            self.draw_tasks(&mut axis, lane, *worker, tasks, saved_at);
+            self.draw_tasks(&mut axis, lane, *worker, tasks);
             self.draw_failures(&mut axis, lane, *worker);
             recovery.push((lane, saved_at.max(window.start)));
         }
@@ -246,15 +239,10 @@ impl<'a> Job<'a> {
         axis.finish(&self.history, self.world)
     }
 
-    /// Draws a worker's visible tasks on its lane. `saved_at` is the time at which the recovery line crosses the lane.
-    fn draw_tasks(
-        &self,
-        axis: &mut TimeAxis,
-        lane: usize,
-        worker: ProcessId,
-        tasks: &[WorkerTask<'_>],
-        saved_at: Time,
-    ) {
+    /// Draws a worker's visible tasks on its lane.
+    fn draw_tasks(&self, axis: &mut TimeAxis, lane: usize, worker: ProcessId, tasks: &[WorkerTask<'_>]) {
+        // The time at which the recovery line crosses the lane.
+        let saved_at = self.recovery_time(tasks).unwrap_or(0);
         let window_start = axis.window.start;
         let has_no_state = self.world.node(worker).is_none_or(|node| node.state.is_none());
         for (index, task) in tasks.iter().enumerate().filter(|(_, task)| task.during.end > window_start) {
@@ -335,14 +323,6 @@ impl<'a> Job<'a> {
         }
     }
 
-    /// Returns the latest rollback, or `None` if the history does not reveal from which step to which step it went.
-    fn last_rollback(&self) -> Option<Rollback> {
-        let begins_rollback =
-            |[before, after]: &&[Phase; 2]| before.kind != Kind::Restore && after.kind == Kind::Restore;
-        let [before, restore] = self.phases.array_windows().rfind(begins_rollback)?;
-        Some(Rollback { from: before.step?, to: restore.step? })
-    }
-
     /// Returns the sentence below the diagram, which says how much work is lost or at risk.
     fn note(&self) -> Text {
         let world = self.world;
@@ -363,7 +343,12 @@ impl<'a> Job<'a> {
         if !is_restoring && let Some(failed) = servers(world.node_count()).chain([MASTER]).find(has_no_state) {
             return with_loss(node_text("checkpoints.diagram.note.failed", failed), at_risk);
         }
-        if let Some(Rollback { from, to }) = self.last_rollback() {
+        let begins_rollback =
+            |[before, after]: &&[Phase; 2]| before.kind != Kind::Restore && after.kind == Kind::Restore;
+        // The history may not reveal from which step to which step the latest rollback went.
+        if let Some([before, restore]) = self.phases.array_windows().rfind(begins_rollback)
+            && let (Some(from), Some(to)) = (before.step, restore.step)
+        {
             let is_catching_up = is_restoring || monitor.step < from;
             if to == self.saved && is_catching_up {
                 return with_loss(Text::key("checkpoints.diagram.note.rolled_back"), from.saturating_sub(to));

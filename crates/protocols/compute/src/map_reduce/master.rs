@@ -20,7 +20,7 @@ pub(crate) struct Durable {
 }
 
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Master {
+pub(crate) struct Master {
     pub(super) durable: Durable,
     /// The workers that hold the output of each completed map task.
     pub(super) mapped: Map<u32, Vec<ProcessId>>,

@@ -6,7 +6,6 @@ use super::worker::Worker;
 use super::{Cx, MapReduce};
 use consistory_kernel::{Event, ProcessId};
 use consistory_protocol_api::Message;
-use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::blocks::numbers::saturating_u32;
 use std::rc::Rc;
@@ -87,45 +86,30 @@ pub(crate) enum Timer {
     Finish,
 }
 
-/// An event that a step reports to the monitor.
-#[derive(Clone, Debug)]
-pub(super) enum MonitorEvent {
-    Finished(Attempt),
-}
-
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Hash)]
-pub(super) enum Role {
+pub(crate) enum Node {
     Master(Master),
     Worker(Worker),
 }
 
-/// The in-memory state of a node.
-#[derive(Clone, Debug, Hash)]
-pub(crate) struct Node {
-    pub(super) role: Role,
-    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
-}
-
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_>, disk: &Durable) -> Self {
-        let role =
-            if cx.me() == MASTER { Role::Master(Master::start(cx, disk)) } else { Role::Worker(Worker::start(cx)) };
-        Self { role, monitor_events: Unhashed::default() }
+        if cx.me() == MASTER { Self::Master(Master::start(cx, disk)) } else { Self::Worker(Worker::start(cx)) }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<MapReduce>) {
-        self.monitor_events.0.clear();
-        match &mut self.role {
-            Role::Master(master) => master.step(cx, event),
-            Role::Worker(worker) => worker.step(cx, event, &mut self.monitor_events.0),
+        match self {
+            Self::Master(master) => master.step(cx, event),
+            Self::Worker(worker) => worker.step(cx, event),
         }
     }
 
     pub(super) fn master(&self) -> Option<&Master> {
-        if let Role::Master(master) = &self.role { Some(master) } else { None }
+        if let Self::Master(master) = self { Some(master) } else { None }
     }
 
     pub(super) fn worker(&self) -> Option<&Worker> {
-        if let Role::Worker(worker) = &self.role { Some(worker) } else { None }
+        if let Self::Worker(worker) = self { Some(worker) } else { None }
     }
 }

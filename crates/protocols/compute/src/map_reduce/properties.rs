@@ -2,7 +2,7 @@
 
 use super::job::{Counts, Job};
 use super::master::Durable;
-use super::node::{Attempt, MonitorEvent, Node};
+use super::node::{Attempt, Node};
 use super::worker::Worker;
 use super::{MapReduce, job};
 use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Set, Time};
@@ -97,11 +97,12 @@ impl Observer<MapReduce> for Monitor {
                 is_repeated: self.spans.iter().any(|attempt_span| attempt_span.attempt.task == attempt.task),
             }));
         }
-        for MonitorEvent::Finished(attempt) in observation.node().into_iter().flat_map(|node| &node.monitor_events.0) {
-            if attempt.start >= self.started.0 && !self.finished.insert(attempt.task) {
-                self.duplicates += 1;
-                report.reach(RAN_TWICE);
-            }
+        if let Some(attempt) = worker.and_then(|worker| worker.finished.0)
+            && attempt.start >= self.started.0
+            && !self.finished.insert(attempt.task)
+        {
+            self.duplicates += 1;
+            report.reach(RAN_TWICE);
         }
     }
 }

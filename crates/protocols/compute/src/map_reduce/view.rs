@@ -1,7 +1,7 @@
 //! Renders the master's task list, a timeline of attempts, and the most frequent words.
 
 use super::job::CHARS_MAX;
-use super::node::{Input, Message, Node, Role, TaskOutcome, Timer};
+use super::node::{Input, Message, Node, TaskOutcome, Timer};
 use super::properties::Monitor;
 use super::worker::Stage;
 use super::{Config, MapReduce, diagram, why};
@@ -29,8 +29,8 @@ impl Render for MapReduce {
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let config = world.config();
         let cell = |task: u32, state| Cell::new(config.name(task).to_string(), tone(config, task), Text::key(state));
-        match &node.role {
-            Role::Master(master) => {
+        match node {
+            Node::Master(master) => {
                 let all = config.maps + config.reduces;
                 let left: Vec<u32> = (0..all).filter(|task| !master.is_done(config, *task)).collect();
                 let state = |task: &u32| {
@@ -46,7 +46,7 @@ impl Render for MapReduce {
                     ..plain_card(world, id, "map-reduce.role.master", Emphasis::Strong)
                 }
             }
-            Role::Worker(worker) => {
+            Node::Worker(worker) => {
                 let role = match worker.stage {
                     Some(Stage::Mapping(_)) => "map-reduce.role.maps",
                     Some(Stage::Fetching { .. }) => "map-reduce.role.fetches",

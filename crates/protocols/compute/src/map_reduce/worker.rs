@@ -1,9 +1,10 @@
 //! A worker. Map output is stored locally and is lost when the worker fails.
 
 use super::job::Counts;
-use super::node::{Attempt, Input, Message, MonitorEvent, TaskOutcome, Timer};
+use super::node::{Attempt, Input, Message, TaskOutcome, Timer};
 use super::{Cx, MapReduce, Mutant, job, why};
 use consistory_kernel::{Event, Map, ProcessId, trace};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::blocks::numbers::permille;
 use consistory_protocol_api::decisions::{Decision, because};
@@ -27,13 +28,15 @@ pub(super) enum Stage {
 }
 
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Worker {
+pub(crate) struct Worker {
     /// The most recently assigned attempt.
     last: Option<Attempt>,
     pub(super) stage: Option<Stage>,
     pub(super) outputs: Map<u32, Rc<[Counts]>>,
     /// The speed in percent.
     pub(super) speed: u32,
+    /// The attempt that the last step finished, for the monitor.
+    pub(super) finished: Unhashed<Option<Attempt>>,
 }
 
 impl Worker {
@@ -48,7 +51,8 @@ impl Worker {
         self.last.filter(|_| !matches!(self.stage, None | Some(Stage::Ended(_))))
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<MapReduce>, monitor_events: &mut Vec<MonitorEvent>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<MapReduce>) {
+        self.finished.0 = None;
         if matches!(event, Event::Timer(Timer::Tick)) {
             trace!(cx, "heartbeat");
         }
@@ -59,13 +63,13 @@ impl Worker {
                 because(cx, || why::at_worker(cx, "map-reduce.why.mapped", attempt));
                 self.outputs.insert(attempt.task, job::map(words, cx.config().reduces).into());
                 self.stage = Some(Stage::Ended(TaskOutcome::Mapped));
-                monitor_events.push(MonitorEvent::Finished(attempt));
+                self.finished.0 = Some(attempt);
             }
             (Event::Timer(Timer::Finish), Some(attempt), Some(Stage::Reducing(sum))) => {
                 trace!(cx, "reduce", cx.config().name(attempt.task).fact(), sum.len());
                 because(cx, || why::at_worker(cx, "map-reduce.why.reduced", attempt));
                 self.stage = Some(Stage::Ended(TaskOutcome::Reduced(core::mem::take(sum))));
-                monitor_events.push(MonitorEvent::Finished(attempt));
+                self.finished.0 = Some(attempt);
             }
             (Event::Timer(Timer::Tick), _, Some(Stage::Fetching { missing, ticks, timeout_ticks, .. })) => {
                 *ticks += 1;

@@ -17,7 +17,7 @@ pub(super) fn request(cx: &Cx<'_, Registered>, text: &Rga, op: &Op, effect: Opti
             trace!(cx, "is-full", text.elements().count() + string.chars().count(), super::CHARS_MAX);
             if let Some(elements) = elements {
                 let first = elements.first();
-                trace!(cx, "new-ids", first.map(Element::time), first.map(|first| actor(first.writer())));
+                trace!(cx, "new-ids", first.map(|first| first.id.time), first.map(|first| actor(first.writer())));
             } else {
                 trace!(cx, "reject");
             }
@@ -32,14 +32,14 @@ pub(super) fn merge(cx: &Cx<'_, Registered>, before: &Rga, after: &Rga) {
     let elements: Vec<&Element> = after.elements().collect();
     let (mut known, mut is_in_chain, mut deleted) = (before.elements().peekable(), false, 0_usize);
     for (index, element) in elements.iter().enumerate() {
-        let old = known.next_if(|old| (old.time(), old.writer()) == (element.time(), element.writer()));
+        let old = known.next_if(|old| old.id == element.id);
         deleted += usize::from(element.is_removed && !old.is_some_and(|old| old.is_removed));
         if old.is_none() {
             let skipped = elements[..index].iter().rev().take_while(|earlier| !element.follows(earlier)).count();
             if skipped > 0 || !is_in_chain {
                 let predecessor = elements[..index - skipped].last();
-                trace!(cx, "each-chain", element.time(), actor(element.writer()));
-                let time = predecessor.map_or(0, |found| found.time());
+                trace!(cx, "each-chain", element.id.time, actor(element.writer()));
+                let time = predecessor.map_or(0, |found| found.id.time);
                 trace!(cx, "find-predecessor", time, predecessor.map(|found| actor(found.writer())));
                 trace!(cx, "skip-newer", skipped);
             }

@@ -25,11 +25,6 @@ pub struct Element {
 }
 
 impl Element {
-    /// Returns the Lamport timestamp, which together with the writer identifies the character.
-    pub(super) fn time(&self) -> u32 {
-        self.id.time
-    }
-
     pub(super) fn writer(&self) -> ProcessId {
         ProcessId(self.id.writer)
     }

@@ -18,7 +18,7 @@ impl Node {
         if cx.config().method == Method::Delta && self.table.identity.has_lost_disk() {
             cx.send(peer, Message::Ack(self.received_up_to[peer.index()]));
         }
-        let [local, remote] = match cx.config().method {
+        let selections = match cx.config().method {
             Method::Full => {
                 trace!(cx, "sync-full", peer);
                 [Selection::All, Selection::All]
@@ -36,18 +36,11 @@ impl Node {
                 return cx.send(peer, Message::Hashes(vec![(1, root)], cx.me()));
             }
         };
-        self.exchange(cx, peer, cx.me(), local, remote);
+        self.exchange(cx, peer, cx.me(), selections);
     }
 
     /// Requests and sends entries. The configured direction is relative to `initiator`.
-    fn exchange(
-        &mut self,
-        cx: &mut Cx<'_>,
-        peer: ProcessId,
-        initiator: ProcessId,
-        local: Selection,
-        remote: Selection,
-    ) {
+    fn exchange(&mut self, cx: &mut Cx<'_>, peer: ProcessId, initiator: ProcessId, [local, remote]: [Selection; 2]) {
         let (inward, outward) =
             if initiator == peer { (Direction::Push, Direction::Pull) } else { (Direction::Pull, Direction::Push) };
         trace!(cx, "exchange", peer);
@@ -97,7 +90,7 @@ impl Node {
         trace!(cx, "leaves-differ", indices.len());
         if !indices.is_empty() {
             trace!(cx, "exchange-leaves");
-            self.exchange(cx, from, initiator, Selection::Indices(indices.clone()), Selection::Indices(indices));
+            self.exchange(cx, from, initiator, [indices.clone(), indices].map(Selection::Indices));
         }
     }
 
@@ -134,8 +127,7 @@ impl Node {
             let encoded = Batch::encode(&entries);
             let message = Message::Entries(if cx.config().compression { encoded.deflated() } else { encoded }, purpose);
             if is_found_by_tree {
-                let sent = MonitorEvent::SentDifferences { to, count: batch.len(), bytes: message.size() };
-                self.monitor_events.0.push(sent);
+                self.monitor_events.0.push(MonitorEvent::SentDifferences { to, bytes: message.size() });
             }
             trace!(cx, "send-batch");
             cx.send(to, message);

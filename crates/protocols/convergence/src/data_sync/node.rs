@@ -82,7 +82,6 @@ pub(super) enum MonitorEvent {
     /// The node sent entries that a tree comparison found to differ.
     SentDifferences {
         to: ProcessId,
-        count: usize,
         bytes: u32,
     },
     /// The initiator and the responder, and each compared tree node with whether its hashes differ.

@@ -34,8 +34,6 @@ properties! { "data-sync.property." {
 pub(super) struct TreeComparison {
     pub(super) pair: [ProcessId; 2],
     pub(super) branches: Map<u32, bool>,
-    /// The number of differing entries that each of the pair has sent.
-    pub(super) sent: [usize; 2],
     /// The sizes of the messages that carried the hashes, and of those that carried the entries.
     pub(super) hash_bytes: u64,
     pub(super) entry_bytes: u64,
@@ -43,7 +41,7 @@ pub(super) struct TreeComparison {
 
 impl TreeComparison {
     fn new(pair: [ProcessId; 2]) -> Self {
-        Self { pair, branches: Map::new(), sent: [0; 2], hash_bytes: 0, entry_bytes: 0 }
+        Self { pair, branches: Map::new(), hash_bytes: 0, entry_bytes: 0 }
     }
 
     /// Records the hashes of one message, unless they belong to another comparison.
@@ -60,10 +58,9 @@ impl TreeComparison {
     }
 
     /// Records a message with entries, unless it belongs to another comparison.
-    fn record_entries(&mut self, route: [ProcessId; 2], count: usize, bytes: u32, leaves: u32) {
+    fn record_entries(&mut self, route: [ProcessId; 2], bytes: u32, leaves: u32) {
         let has_reached_leaves = self.branches.range(leaves..).next().is_some();
         if has_reached_leaves && route.iter().all(|id| self.pair.contains(id)) {
-            self.sent[usize::from(route[0] != self.pair[0])] += count;
             self.entry_bytes += u64::from(bytes);
         }
     }
@@ -132,10 +129,10 @@ impl Observer<DataSync> for Monitor {
                 }
                 MonitorEvent::Rejected => report.reach(DAMAGE_FOUND),
                 MonitorEvent::Sent(count) => self.entries.0 += *count as u64,
-                MonitorEvent::SentDifferences { to, count, bytes } => {
+                MonitorEvent::SentDifferences { to, bytes } => {
                     if let Some(comparison) = &mut self.comparison.0 {
                         let leaves = observation.config.entries.next_power_of_two();
-                        comparison.record_entries([me, *to], *count, *bytes, leaves);
+                        comparison.record_entries([me, *to], *bytes, leaves);
                     }
                 }
                 MonitorEvent::Compared(pair, branches) => {

@@ -73,7 +73,7 @@ pub(crate) struct Monitor {
     pub last: Option<(Key, Timestamp)>,
     /// The infective nodes and their number.
     infective: NodeBitSet,
-    spreading: u32,
+    pub(super) spreading: u32,
     /// The nodes that are not cluster members.
     absent: NodeBitSet,
     /// Whether a deleted item has come back.
@@ -116,11 +116,6 @@ impl Monitor {
         let updates = || self.updates.iter().map(|((key, _), update)| (*key, update));
         let before = updates().filter(|(_, update)| update.written_at <= time).max_by_key(|(_, update)| update.number);
         before.or_else(|| updates().min_by_key(|(_, update)| update.number))
-    }
-
-    /// Returns the number of infective nodes.
-    pub(crate) fn spreading(&self) -> u32 {
-        self.spreading
     }
 
     /// Records that a node left the cluster. A node that later joins with its id has received nothing.

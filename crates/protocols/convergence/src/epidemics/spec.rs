@@ -68,7 +68,7 @@ impl Spec for Epidemics {
         let newest = world.monitor().newest();
         let heard = newest.map_or(0, |(_, update)| update.count);
         Some(match words {
-            ["quiet"] => world.monitor().spreading() == 0,
+            ["quiet"] => world.monitor().spreading == 0,
             ["agreed"] => is_agreed(world, |_| true),
             ["heard", "all"] => heard == u32::from(world.members()),
             ["heard", count] if count.starts_with(|first: char| first.is_ascii_digit()) => {

@@ -33,7 +33,7 @@ pub(super) fn data(world: &World<Epidemics>) -> Option<Text> {
     }
     let has_ended = match world.config().spread {
         Dissemination::AntiEntropy => false,
-        Dissemination::Rumour => world.monitor().spreading() == 0,
+        Dissemination::Rumour => world.monitor().spreading == 0,
         Dissemination::DirectMail | Dissemination::Flood => true,
     };
     let is_final = has_ended && in_flight(world).all(|(_, message)| message.items().is_empty());

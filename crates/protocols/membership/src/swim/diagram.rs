@@ -33,6 +33,8 @@ struct Hop {
     fate: Fate,
     /// The step that sent it.
     cause: StepId,
+    /// The step that delivered or lost it, or [`StepId::NONE`] while it is in flight.
+    end: StepId,
     /// The helper, if the message belongs to an indirect probe.
     via: Option<ProcessId>,
 }
@@ -42,19 +44,6 @@ enum Fate {
     InFlight,
     Delivered,
     Lost,
-}
-
-/// A message that may belong to a probe.
-struct Sent {
-    /// The step that sent it.
-    cause: StepId,
-    /// The step that delivered or lost it, or [`StepId::NONE`] while it is in flight.
-    end: StepId,
-    from: ProcessId,
-    to: ProcessId,
-    /// The index of the message's [`MessageKind`].
-    kind: u8,
-    fate: Fate,
 }
 
 /// Returns how many running nodes give a member this status.
@@ -81,7 +70,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Swim>) -> Diagram {
     let world = cx.world;
     let history = History::new(cx);
     let doubted = member_in_doubt(world, &history);
-    let probe = Probe::latest(world, &history, cx.selected, doubted);
+    let probe = Probe::latest(cx, &history, doubted);
     let subject = probe.as_ref().map(|probe| probe.target).or(doubted).unwrap_or(ProcessId(0));
     let has_stopped = world.node(subject).is_none() || is_paused(world, subject);
     let count = |status| count_believers(world, subject, status);
@@ -91,7 +80,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Swim>) -> Diagram {
     // If there is a partition and nobody is probing the subject, show a probe of another member instead.
     let is_partitioned = !world.network().groups().is_empty();
     let probe = match probe {
-        None if is_partitioned => Probe::latest(world, &history, cx.selected, None),
+        None if is_partitioned => Probe::latest(cx, &history, None),
         probe => probe,
     };
     // `NEWEST_WINS` is violated when gossip makes a node go back to an older state of a member. The probe has no part
@@ -241,16 +230,12 @@ impl Hop {
 
 impl Probe {
     /// Returns a recent indirect probe, or else a current direct probe. If a member is `doubted`, only probes of that
-    /// member qualify. Otherwise, if a node is `selected`, only probes sent by that node qualify.
-    fn latest(
-        world: &World<Swim>,
-        history: &History<'_>,
-        selected: Option<ProcessId>,
-        doubted: Option<ProcessId>,
-    ) -> Option<Self> {
+    /// member qualify. Otherwise, if a node is selected, only probes sent by that node qualify.
+    fn latest(cx: &DiagramContext<'_, Swim>, history: &History<'_>, doubted: Option<ProcessId>) -> Option<Self> {
+        let world = cx.world;
         let is_wanted = |prober: ProcessId, target: Option<ProcessId>| match doubted {
             Some(member) => target == Some(member),
-            None => selected.is_none_or(|id| id == prober),
+            None => cx.selected.is_none_or(|id| id == prober),
         };
         // A prober records the note `ASKS` when it starts an indirect probe. The note's fact "other" is the target.
         let indirect_probes_within = |periods: u64| {
@@ -292,18 +277,20 @@ impl Probe {
                 StepKind::Lose => Fate::Lost,
                 _ => return None,
             };
-            Some(Sent { cause, end: step.id, from, to, kind, fate })
+            Some(Hop { from, to, kind: MessageKind::from_index(kind)?, fate, cause, end: step.id, via: None })
         });
         let in_flight = world.flights().filter_map(|flight| {
             let Body::Peer { kind, .. } = flight.body else { return None };
+            let kind = MessageKind::from_index(kind)?;
             // A message that waits at a paused node has reached that node, so it is drawn as delivered.
             let is_waiting = is_paused(world, flight.to) && flight.arrives_at <= history.now;
             let fate = if is_waiting { Fate::Delivered } else { Fate::InFlight };
-            Some(Sent { cause: flight.cause, end: StepId::NONE, from: flight.from, to: flight.to, kind, fate })
+            let (from, to) = (flight.from, flight.to);
+            Some(Hop { from, to, kind, fate, cause: flight.cause, end: StepId::NONE, via: None })
         });
         // The steps that belong to the probe. Each step is paired with its helper, or with `None` in the direct probe.
         let mut causes = vec![(start, None)];
-        for Sent { cause, end, from, to, kind, fate } in ended.chain(in_flight) {
+        for hop @ Hop { cause, end, to, .. } in ended.chain(in_flight) {
             // The step that begins the probe may also ping a second member, which has been declared dead. That ping is
             // not part of the probe.
             if cause == start && to != self.target {
@@ -316,8 +303,7 @@ impl Probe {
                 None => continue,
             };
             causes.push((end, via));
-            let Some(kind) = MessageKind::from_index(kind) else { continue };
-            self.hops.push(Hop { from, to, kind, fate, cause, via });
+            self.hops.push(Hop { via, ..hop });
         }
     }
 

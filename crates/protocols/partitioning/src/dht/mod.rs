@@ -20,8 +20,7 @@ use consistory_scene::{
 };
 use std::rc::Rc;
 
-pub(crate) use ids::NodeIds;
-pub(crate) use ids::{IdSpace, LISTS, check_ids, note_limits, parse_ids};
+pub(crate) use ids::{IdSpace, LISTS, NodeIds, check_ids, note_limits, parse_ids};
 
 /// The translations needed to display a run.
 pub(crate) const WORDS: consistory_protocol_api::Words = consistory_protocol_api::words!("dht");

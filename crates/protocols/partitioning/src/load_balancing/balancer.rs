@@ -43,7 +43,7 @@ impl Backend {
 }
 
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Balancer {
+pub(crate) struct Balancer {
     /// The state of each server, indexed by node id.
     pub(super) backends: Vec<Backend>,
     /// The servers that receive requests, sorted by id.
@@ -61,6 +61,7 @@ pub(super) struct Balancer {
     pub(super) reported: usize,
     /// The last seen values of the `checks`, `stale` and `panic` parameters.
     parameters: Option<(Time, Time, Ppm)>,
+    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
 }
 
 fn servers(cx: &Cx<'_>) -> impl Iterator<Item = ProcessId> + use<> {
@@ -94,15 +95,11 @@ impl Balancer {
         self.update_usable(cx);
     }
 
-    pub(super) fn step(
-        &mut self,
-        cx: &mut Cx<'_>,
-        event: &Event<LoadBalancing>,
-        monitor_events: &mut Vec<MonitorEvent>,
-    ) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: &Event<LoadBalancing>) {
+        self.monitor_events.0.clear();
         self.reload_parameters(cx);
         match *event {
-            Event::Message { from, ref message } => self.on_message(cx, from, message, monitor_events),
+            Event::Message { from, ref message } => self.on_message(cx, from, message),
             Event::Timer(Timer::Loads) if cx.config().stale > 0 => {
                 trace!(cx, "snapshot");
                 for backend in &mut self.backends {
@@ -123,13 +120,7 @@ impl Balancer {
         }
     }
 
-    fn on_message(
-        &mut self,
-        cx: &mut Cx<'_>,
-        from: ProcessId,
-        message: &Message,
-        monitor_events: &mut Vec<MonitorEvent>,
-    ) {
+    fn on_message(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: &Message) {
         let backend = &mut self.backends[from.index()];
         match *message {
             Message::Request(job) if !self.open.contains_key(&job.attempt) => {
@@ -140,7 +131,7 @@ impl Balancer {
                 (backend.open, backend.sent) = (backend.open + 1, backend.sent + 1);
                 trace!(cx, "forward", server, backend.open);
                 self.open.insert(job.attempt, (server, cx.now()));
-                monitor_events.push(MonitorEvent::Sent(server, job.key));
+                self.monitor_events.0.push(MonitorEvent::Sent(server, job.key));
                 cx.send(server, Message::Request(job));
             }
             Message::Response { attempt, is_success } if self.open.contains_key(&attempt) => {
@@ -185,7 +176,7 @@ impl Balancer {
                     }
                     *server != from
                 });
-                self.on_message(cx, from, &Message::Idle, monitor_events);
+                self.on_message(cx, from, &Message::Idle);
             }
             Message::Order(Command::Weight(server, weight)) => {
                 self.backends[server.index()].weight = weight;

@@ -44,19 +44,15 @@ impl Breaker {
 
     pub(super) fn on_timer(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "cooled-down");
-        match self.state {
-            BreakerState::Open => {
-                trace!(cx, "half-open");
-                self.state = BreakerState::HalfOpen;
-                because(cx, || Decision::cause(text!("load-balancing.half_opens")).on_card());
-                cx.note("load-balancing.half_opens", &[]);
-            }
-            BreakerState::AwaitingTrial => {
-                trace!(cx, "half-open");
-                self.state = BreakerState::HalfOpen;
-            }
-            BreakerState::Closed | BreakerState::HalfOpen => {}
+        if matches!(self.state, BreakerState::Closed | BreakerState::HalfOpen) {
+            return;
         }
+        trace!(cx, "half-open");
+        if self.state == BreakerState::Open {
+            because(cx, || Decision::cause(text!("load-balancing.half_opens")).on_card());
+            cx.note("load-balancing.half_opens", &[]);
+        }
+        self.state = BreakerState::HalfOpen;
     }
 
     /// Records the outcome of an attempt that was admitted in `generation`.

@@ -6,7 +6,6 @@ use super::users::Users;
 use super::{Cx, LoadBalancing};
 use consistory_kernel::{Event, ProcessId, Time};
 use consistory_protocol_api::Message;
-use consistory_protocol_api::blocks::applied_log::Unhashed;
 use std::rc::Rc;
 
 pub(super) const USERS: ProcessId = ProcessId(0);
@@ -72,7 +71,7 @@ pub(crate) enum Timer {
 /// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
 pub(super) enum MonitorEvent {
-    Booted,
+    UsersBooted,
     Started(u64),
     Retried,
     Completed { request: u64, took: Option<Time> },
@@ -82,49 +81,49 @@ pub(super) enum MonitorEvent {
     Aborted { took: Time },
 }
 
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Hash)]
-pub(super) enum Role {
+pub(crate) enum Node {
     Users(Box<Users>),
     Balancer(Box<Balancer>),
     Server(Server),
 }
 
-/// The in-memory state of a node.
-#[derive(Clone, Debug, Hash)]
-pub(crate) struct Node {
-    pub(super) role: Role,
-    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
-}
-
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_>, incarnations: &Rc<u32>) -> Self {
-        let role = match cx.me() {
-            USERS => Role::Users(Users::start(cx, **incarnations).into()),
-            BALANCER => Role::Balancer(Balancer::start(cx).into()),
-            _ => Role::Server(Server::start(cx)),
-        };
-        Self { role, monitor_events: Unhashed(vec![MonitorEvent::Booted]) }
+        match cx.me() {
+            USERS => Self::Users(Users::start(cx, **incarnations).into()),
+            BALANCER => Self::Balancer(Balancer::start(cx).into()),
+            _ => Self::Server(Server::start(cx)),
+        }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: &Event<LoadBalancing>) {
-        let monitor_events = &mut self.monitor_events.0;
-        monitor_events.clear();
-        match &mut self.role {
-            Role::Users(users) => users.step(cx, event, monitor_events),
-            Role::Balancer(balancer) => balancer.step(cx, event, monitor_events),
-            Role::Server(server) => server.step(cx, event, monitor_events),
+        match self {
+            Self::Users(users) => users.step(cx, event),
+            Self::Balancer(balancer) => balancer.step(cx, event),
+            Self::Server(server) => server.step(cx, event),
+        }
+    }
+
+    /// Returns the events of the last step.
+    pub(super) fn monitor_events(&self) -> &[MonitorEvent] {
+        match self {
+            Self::Users(users) => &users.monitor_events.0,
+            Self::Balancer(balancer) => &balancer.monitor_events.0,
+            Self::Server(server) => &server.monitor_events.0,
         }
     }
 
     pub(super) fn users(&self) -> Option<&Users> {
-        if let Role::Users(users) = &self.role { Some(users) } else { None }
+        if let Self::Users(users) = self { Some(users) } else { None }
     }
 
     pub(super) fn server(&self) -> Option<&Server> {
-        if let Role::Server(server) = &self.role { Some(server) } else { None }
+        if let Self::Server(server) = self { Some(server) } else { None }
     }
 
     pub(super) fn balancer(&self) -> Option<&Balancer> {
-        if let Role::Balancer(balancer) = &self.role { Some(balancer) } else { None }
+        if let Self::Balancer(balancer) = self { Some(balancer) } else { None }
     }
 }

@@ -1,7 +1,7 @@
 //! The properties of users, balancer and servers, and the performance metrics.
 
 use super::LoadBalancing;
-use super::node::{FIRST_SERVER, MonitorEvent, Node, USERS};
+use super::node::{FIRST_SERVER, MonitorEvent, Node};
 use super::users::{BUDGET_RESERVE, key_hash};
 use consistory_kernel::{Map, MonitorReport, Observation, Observer, PPM, ProcessId, Time};
 use consistory_protocol_api::blocks::numbers::{permille, saturating_u32};
@@ -38,7 +38,6 @@ pub(crate) struct Monitor {
     pub(super) services: Histogram,
     pub(super) failed: u64,
     pub(super) repeated: u64,
-    pub(super) wasted: Time,
     /// Each node's queue length and total busy time.
     pub(super) loads: Vec<(u32, Time)>,
     pub(super) waiting: u32,
@@ -56,13 +55,11 @@ impl Observer<LoadBalancing> for Monitor {
         self.longest = self.longest.max(waiting);
         self.curve.set(observation.time, self.waiting);
         let Some(node) = observation.node() else { return };
-        for event in &node.monitor_events.0 {
+        for event in node.monitor_events() {
             match *event {
-                MonitorEvent::Booted => {
-                    if me == USERS {
-                        self.allowance = BUDGET_RESERVE.into();
-                        self.open.clear();
-                    }
+                MonitorEvent::UsersBooted => {
+                    self.allowance = BUDGET_RESERVE.into();
+                    self.open.clear();
                 }
                 MonitorEvent::Started(request) => {
                     self.open.insert(request);
@@ -100,14 +97,10 @@ impl Observer<LoadBalancing> for Monitor {
                         report.check(BOUNDED_QUEUES, waiting <= config.queue, &[me]);
                     }
                 }
-                MonitorEvent::Aborted { took } => {
-                    self.loads[me.index()].1 += took;
-                    self.wasted += took;
-                }
+                MonitorEvent::Aborted { took } => self.loads[me.index()].1 += took,
                 MonitorEvent::Worked { request, took } => {
                     self.loads[me.index()].1 += took;
                     if !self.open.contains(&request) {
-                        self.wasted += took;
                         report.reach(WASTED_WORK);
                     }
                 }

@@ -4,6 +4,7 @@
 use super::node::{Attempt, BALANCER, Command, Job, Message, MonitorEvent, Timer};
 use super::{Cx, LoadBalancing, Mutant, Policy, why};
 use consistory_kernel::{Event, Fact, Map, Time, trace};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::numbers::{permille, saturating_u32};
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
@@ -19,7 +20,7 @@ pub(super) struct RunningJob {
 }
 
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Server {
+pub(crate) struct Server {
     /// The waiting jobs, each with the health check queued behind it, if any.
     pub(super) queue: VecDeque<(Job, Option<u32>)>,
     /// The running jobs, by sequence number.
@@ -28,6 +29,7 @@ pub(super) struct Server {
     /// The speed in percent.
     pub(super) speed: u32,
     restarted_at: Option<Time>,
+    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
 }
 
 impl Server {
@@ -38,12 +40,8 @@ impl Server {
         Self { speed: 100, restarted_at: (!cx.is_initial_boot()).then(|| cx.now()), ..Self::default() }
     }
 
-    pub(super) fn step(
-        &mut self,
-        cx: &mut Cx<'_>,
-        event: &Event<LoadBalancing>,
-        monitor_events: &mut Vec<MonitorEvent>,
-    ) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: &Event<LoadBalancing>) {
+        self.monitor_events.0.clear();
         match *event {
             Event::Message { message: Message::Request(job), .. } => {
                 let is_full = (1..=saturating_u32(self.queue.len())).contains(&cx.config().queue);
@@ -58,7 +56,7 @@ impl Server {
                 trace!(cx, "enqueue");
                 because(cx, || why::queues(self, job.attempt).sets(cx.me()));
                 self.queue.push_back((job, None));
-                monitor_events.push(MonitorEvent::Queued);
+                self.monitor_events.0.push(MonitorEvent::Queued);
             }
             Event::Message { message: Message::Check(check), .. } => {
                 trace!(cx, "on-check");
@@ -77,11 +75,11 @@ impl Server {
                 let Some(RunningJob { job, takes, .. }) = self.serving.remove(&number) else { return };
                 trace!(cx, "finish");
                 because(cx, || why::finishes(self, takes).on_card().uses(cx.me()));
-                monitor_events.push(MonitorEvent::Worked { request: job.attempt.0, took: takes });
+                self.monitor_events.0.push(MonitorEvent::Worked { request: job.attempt.0, took: takes });
                 cx.send(BALANCER, Message::Response { attempt: job.attempt, is_success: true });
                 self.maybe_report_idle(cx);
             }
-            Event::Message { message: Message::Abort(attempt), .. } => self.abort(cx, attempt, monitor_events),
+            Event::Message { message: Message::Abort(attempt), .. } => self.abort(cx, attempt),
             Event::Message { .. } | Event::Timer(_) => {}
             Event::Client(ref request) => match request.op {},
         }
@@ -104,7 +102,7 @@ impl Server {
     }
 
     /// Drops an attempt, whether it is waiting or running.
-    fn abort(&mut self, cx: &mut Cx<'_>, attempt: Attempt, monitor_events: &mut Vec<MonitorEvent>) {
+    fn abort(&mut self, cx: &mut Cx<'_>, attempt: Attempt) {
         trace!(cx, "abort");
         trace!(cx, "end-aborted");
         if let Some(position) = self.queue.iter().position(|(job, _)| job.attempt == attempt) {
@@ -123,7 +121,7 @@ impl Server {
         self.serving.remove(&number);
         cx.cancel_timer(Timer::Finish(number));
         let took = cx.now().saturating_sub(running.started_at).min(running.takes);
-        monitor_events.push(MonitorEvent::Aborted { took });
+        self.monitor_events.0.push(MonitorEvent::Aborted { took });
         self.maybe_report_idle(cx);
     }
 

@@ -1,7 +1,7 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::balancer::Backend;
-use super::node::{BALANCER, Command, FIRST_SERVER, Message, Role, USERS};
+use super::node::{BALANCER, Command, FIRST_SERVER, Message, Node, USERS};
 use super::{Config, LoadBalancing, Mutant, Policy, oracle, properties, theory, view};
 use consistory_kernel::{Latency, Recipients, Setup, World};
 use consistory_protocol_api::blocks::control_nodes;
@@ -147,9 +147,9 @@ impl Spec for LoadBalancing {
     }
 
     fn eventually(world: &World<Self>, _: usize) -> bool {
-        alive(world).all(|(id, node)| match &node.role {
-            Role::Users(users) => users.breaker.is_closed(),
-            Role::Balancer(_) | Role::Server(_) => {
+        alive(world).all(|(id, node)| match node {
+            Node::Users(users) => users.breaker.is_closed(),
+            Node::Balancer(_) | Node::Server(_) => {
                 view::backend(world, id).is_some_and(|backend| !backend.is_out_of_service())
             }
         })

@@ -4,6 +4,7 @@ use super::breaker::Breaker;
 use super::node::{Attempt, BALANCER, Command, FIRST_SERVER, Job, Message, MonitorEvent, Timer};
 use super::{Cx, LoadBalancing, Mutant};
 use consistory_kernel::{Chooser, Event, Fact, Latency, MS, PPM, Purpose, Time, trace};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::hashing::hash_of;
 use consistory_protocol_api::blocks::numbers::{round_to_u64, saturating_u32, to_f64};
 use consistory_protocol_api::decisions::{Decision, because};
@@ -37,7 +38,7 @@ pub(super) struct Results {
 }
 
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Users {
+pub(crate) struct Users {
     last: u64,
     /// The pending requests. This and `deadlines` are B-trees because they grow large under overload.
     pub(super) open: BTreeMap<u64, PendingRequest>,
@@ -49,6 +50,7 @@ pub(super) struct Users {
     pub(super) results: Results,
     /// The sub-microsecond remainder of the last inter-arrival time, in nanoseconds.
     carry: u64,
+    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
 }
 
 impl Users {
@@ -59,23 +61,20 @@ impl Users {
             cx.persist(Rc::new(incarnation));
         }
         let mut users = Self { last: u64::from(incarnation) << 32, tokens: BUDGET_RESERVE, ..Self::default() };
+        users.monitor_events.0.push(MonitorEvent::UsersBooted);
         users.schedule_arrival(cx);
         users
     }
 
-    pub(super) fn step(
-        &mut self,
-        cx: &mut Cx<'_>,
-        event: &Event<LoadBalancing>,
-        monitor_events: &mut Vec<MonitorEvent>,
-    ) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: &Event<LoadBalancing>) {
+        self.monitor_events.0.clear();
         if cx.config().breaker == 0 {
             self.breaker.disable();
         }
         match *event {
             Event::Timer(Timer::Arrival) => {
                 if cx.config().utilisation > 0 {
-                    self.start_request(cx, monitor_events);
+                    self.start_request(cx);
                 } else {
                     trace!(cx, "arrival");
                 }
@@ -84,15 +83,15 @@ impl Users {
             Event::Timer(Timer::Breaker) => self.breaker.on_timer(cx),
             Event::Timer(_) => {
                 self.armed = None;
-                self.on_deadline(cx, monitor_events);
+                self.on_deadline(cx);
             }
             Event::Message { message: Message::Order(Command::Burst(count)), .. } => {
                 for _ in 0..count {
-                    self.start_request(cx, monitor_events);
+                    self.start_request(cx);
                 }
             }
             Event::Message { message: Message::Response { attempt, is_success }, .. } => {
-                self.on_outcome(cx, attempt, is_success, monitor_events);
+                self.on_outcome(cx, attempt, is_success);
             }
             Event::Message { .. } => {}
             Event::Client(ref request) => match request.op {},
@@ -124,19 +123,19 @@ impl Users {
     }
 
     /// Starts a request. It draws from a separate random stream, so that every policy sees the same workload.
-    fn start_request(&mut self, cx: &mut Cx<'_>, monitor_events: &mut Vec<MonitorEvent>) {
+    fn start_request(&mut self, cx: &mut Cx<'_>) {
         self.last += 1;
         let request = self.last;
         let work = cx.random_duration(&cx.config().service());
         let key = cx.random_duration(&Latency::Uniform(1, PPM.into())).saturating_sub(cx.config().hot.into());
         self.tokens = (self.tokens + cx.config().budget).min(BUDGET_RESERVE);
-        monitor_events.push(MonitorEvent::Started(request));
+        self.monitor_events.0.push(MonitorEvent::Started(request));
         self.results.started += 1;
         trace!(cx, "arrival");
         trace!(cx, "earn");
         if !self.breaker.admit(cx) {
             trace!(cx, "fail-fast");
-            return self.complete(request, None, monitor_events);
+            return self.complete(request, None);
         }
         let job = Job { attempt: (request, 0), work, key: key_hash(key) };
         let generation = self.breaker.generation;
@@ -160,13 +159,7 @@ impl Users {
     }
 
     /// Sends another attempt with service time `work` if the budget and the circuit breaker allow it. Returns whether it did.
-    fn try_resend(
-        &mut self,
-        cx: &mut Cx<'_>,
-        request: u64,
-        work: Time,
-        monitor_events: &mut Vec<MonitorEvent>,
-    ) -> bool {
+    fn try_resend(&mut self, cx: &mut Cx<'_>, request: u64, work: Time) -> bool {
         let cost = if cx.config().budget == 0 || cx.has_mutant(Mutant::FreeRetries) { 0 } else { PPM };
         trace!(cx, "resend");
         trace!(cx, "refuse-resend", (cx.config().budget > 0).then_some(self.tokens / PPM));
@@ -178,7 +171,7 @@ impl Users {
         }
         trace!(cx, "spend");
         self.tokens -= cost;
-        monitor_events.push(MonitorEvent::Retried);
+        self.monitor_events.0.push(MonitorEvent::Retried);
         self.send(cx, request, work);
         true
     }
@@ -187,28 +180,22 @@ impl Users {
         self.open.get(&request).is_some_and(|open| open.awaited >> number & 1 == 1)
     }
 
-    fn on_deadline(&mut self, cx: &mut Cx<'_>, monitor_events: &mut Vec<MonitorEvent>) {
+    fn on_deadline(&mut self, cx: &mut Cx<'_>) {
         let Some((_, attempt, is_hedge)) = self.deadlines.pop_first() else { return };
         if is_hedge {
             trace!(cx, "hedge");
             let work = hedge_service_time(cx);
-            if self.try_resend(cx, attempt.0, work, monitor_events) {
+            if self.try_resend(cx, attempt.0, work) {
                 because(cx, || Decision::step(text!("load-balancing.why.hedges")).uses(attempt));
             }
         } else {
             because(cx, || Decision::cause(text!("load-balancing.why.times_out")).uses(attempt).sets(attempt));
             cx.send(BALANCER, Message::Cancel(attempt));
-            self.on_outcome(cx, attempt, false, monitor_events);
+            self.on_outcome(cx, attempt, false);
         }
     }
 
-    fn on_outcome(
-        &mut self,
-        cx: &mut Cx<'_>,
-        attempt: Attempt,
-        is_success: bool,
-        monitor_events: &mut Vec<MonitorEvent>,
-    ) {
+    fn on_outcome(&mut self, cx: &mut Cx<'_>, attempt: Attempt, is_success: bool) {
         let (request, number) = attempt;
         if !self.awaits(attempt) {
             trace!(cx, "ended");
@@ -236,7 +223,7 @@ impl Users {
             let retries = cx.config().retries;
             if rounds <= retries {
                 trace!(cx, "retry");
-                if self.try_resend(cx, request, work, monitor_events) {
+                if self.try_resend(cx, request, work) {
                     return because(cx, || Decision::step(text!("load-balancing.why.retries", retries)).uses(attempt));
                 }
             } else {
@@ -244,7 +231,7 @@ impl Users {
             }
             trace!(cx, "give-up");
         }
-        self.complete(request, took, monitor_events);
+        self.complete(request, took);
         if !is_last && cx.has_mutant(Mutant::EveryAnswer) {
             return;
         }
@@ -255,10 +242,10 @@ impl Users {
     }
 
     /// Ends a request. `took` is its response time, or `None` if it failed.
-    fn complete(&mut self, request: u64, took: Option<Time>, monitor_events: &mut Vec<MonitorEvent>) {
+    fn complete(&mut self, request: u64, took: Option<Time>) {
         self.results.ended += 1;
         self.results.is_last_success = took.is_some();
-        monitor_events.push(MonitorEvent::Completed { request, took });
+        self.monitor_events.0.push(MonitorEvent::Completed { request, took });
     }
 }
 

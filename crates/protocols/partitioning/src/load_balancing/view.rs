@@ -2,7 +2,7 @@
 
 use super::balancer::Backend;
 use super::breaker::BreakerState;
-use super::node::{BALANCER, Job, Message, Node, Role, Timer, USERS};
+use super::node::{BALANCER, Job, Message, Node, Timer, USERS};
 use super::server::Server;
 use super::{LoadBalancing, diagram, theory};
 use consistory_kernel::{MS, ProcessId, Time, World};
@@ -42,8 +42,8 @@ impl Render for LoadBalancing {
     };
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
-        match &node.role {
-            Role::Users(users) => {
+        match node {
+            Node::Users(users) => {
                 let (role, emphasis) = match users.breaker.state {
                     BreakerState::Closed => ("load-balancing.role.users", Emphasis::Plain),
                     BreakerState::Open => ("load-balancing.role.tripped", Emphasis::Tentative),
@@ -56,11 +56,11 @@ impl Render for LoadBalancing {
                     ..plain_card(world, id, role, emphasis)
                 }
             }
-            Role::Balancer(balancer) => Card {
+            Node::Balancer(balancer) => Card {
                 fields: vec![field("load-balancing.usable", balancer.usable.len())],
                 ..plain_card(world, id, "load-balancing.role.balancer", Emphasis::Strong)
             },
-            Role::Server(server) => server_card(world, id, server),
+            Node::Server(server) => server_card(world, id, server),
         }
     }
 

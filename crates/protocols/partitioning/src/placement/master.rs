@@ -2,7 +2,7 @@
 //! keeps the keys of a server that has left until their owners have confirmed them.
 
 use super::diagram::Change;
-use super::node::{Message, MonitorEvent, Timer};
+use super::node::{Message, Timer};
 use super::schemes::{Layout, Owners};
 use super::store::Store;
 use super::{Config, Cx, Placement, why};
@@ -32,21 +32,18 @@ pub(crate) struct View {
 }
 
 impl View {
-    pub(super) fn new(
-        config: &Config,
-        epoch: u32,
-        layout: Layout,
-        before: NodeSet,
-        previous: Option<Layout>,
-    ) -> Rc<Self> {
-        let (owners, previous) = (Unhashed(layout.owners(config)), Unhashed(previous));
+    pub(super) fn new(config: &Config, epoch: u32, layout: Layout, previous: Option<&Self>) -> Rc<Self> {
+        let before = previous.map_or(layout.members, |view| {
+            if view.layout.members == layout.members { view.before } else { view.layout.members }
+        });
+        let (owners, previous) = (Unhashed(layout.owners(config)), Unhashed(previous.map(|view| view.layout)));
         let (compared, change) = Default::default();
         Rc::new(Self { epoch, layout, before, owners, compared, previous, change })
     }
 }
 
 #[derive(Clone, Debug, Hash)]
-pub(super) struct Master {
+pub(crate) struct Master {
     /// The latest view, and the keys that the master keeps for servers that have left.
     pub(super) store: Store,
     epoch: u32,
@@ -75,7 +72,7 @@ impl Master {
         }
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<Placement>, monitor_events: &mut Vec<MonitorEvent>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<Placement>) {
         match event {
             Event::Message { from, message: Message::Heartbeat { incarnation, epoch } }
                 if self.departed.get(&from) != Some(&incarnation) =>
@@ -121,7 +118,7 @@ impl Master {
             Event::Message { message: Message::Heartbeat { .. }, .. } => trace!(cx, "heartbeat"),
             Event::Message { .. } | Event::Timer(Timer::Leave) => {}
         }
-        self.store.step(cx, event, monitor_events);
+        self.store.step(cx, event);
     }
 
     fn announce(&mut self, cx: &mut Cx<'_>) {
@@ -137,11 +134,7 @@ impl Master {
         trace!(cx, "announce", self.epoch);
         layout.trace_scheme(cx);
         cx.persist(Rc::new(self.epoch));
-        let before = self.store.view.as_ref().map_or(layout.members, |view| {
-            if view.layout.members == layout.members { view.before } else { view.layout.members }
-        });
-        let previous = self.store.view.as_ref().map(|view| view.layout);
-        let view = View::new(cx.config(), self.epoch, layout, before, previous);
+        let view = View::new(cx.config(), self.epoch, layout, self.store.view.as_deref());
         because(cx, || why::announces(cx.config(), self.store.view.as_deref(), &view));
         cx.mark(MarkKind::Milestone, "placement.announces", &[("count", Fact::count(layout.members.count()))]);
         for member in layout.members.nodes() {

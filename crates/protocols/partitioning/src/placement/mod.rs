@@ -111,7 +111,7 @@ impl Protocol for Placement {
             config.keys = saturating_u32(config.exercise.keys.len());
         }
         let members = servers(founders(config, count)).collect();
-        config.first = Some(master::View::new(config, 1, schemes::Layout::new(config, members), members, None));
+        config.first = Some(master::View::new(config, 1, schemes::Layout::new(config, members), None));
     }
 
     forward!(start => node::Node::start, step => node::Node::step);

@@ -6,7 +6,6 @@ use super::store::Store;
 use super::{Cx, Placement};
 use consistory_kernel::{Event, Meter, ProcessId};
 use consistory_protocol_api::Message;
-use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use std::rc::Rc;
 
@@ -72,42 +71,33 @@ pub(super) enum MonitorEvent {
     Leaving,
 }
 
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Hash)]
-pub(super) enum Role {
+pub(crate) enum Node {
     Master(Master),
     Server(Server),
 }
 
-/// The in-memory state of a node.
-#[derive(Clone, Debug, Hash)]
-pub(crate) struct Node {
-    pub(super) role: Role,
-    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
-}
-
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_>, disk: &Rc<u32>) -> Self {
-        let role =
-            if cx.me() == MASTER { Role::Master(Master::start(cx, disk)) } else { Role::Server(Server::start(cx)) };
-        Self { role, monitor_events: Unhashed::default() }
+        if cx.me() == MASTER { Self::Master(Master::start(cx, disk)) } else { Self::Server(Server::start(cx)) }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<Placement>) {
-        self.monitor_events.0.clear();
-        match &mut self.role {
-            Role::Master(master) => master.step(cx, event, &mut self.monitor_events.0),
-            Role::Server(server) => server.step(cx, event, &mut self.monitor_events.0),
+        match self {
+            Self::Master(master) => master.step(cx, event),
+            Self::Server(server) => server.step(cx, event),
         }
     }
 
     pub(super) fn store(&self) -> &Store {
-        match &self.role {
-            Role::Master(master) => &master.store,
-            Role::Server(server) => &server.store,
+        match self {
+            Self::Master(master) => &master.store,
+            Self::Server(server) => &server.store,
         }
     }
 
     pub(super) fn server(&self) -> Option<&Server> {
-        if let Role::Server(server) = &self.role { Some(server) } else { None }
+        if let Self::Server(server) = self { Some(server) } else { None }
     }
 }

@@ -86,7 +86,7 @@ impl Observer<Placement> for Monitor {
         };
         let epoch = node.store().epoch();
         self.epoch = self.epoch.max(epoch);
-        for event in &node.monitor_events.0 {
+        for event in &node.store().monitor_events.0 {
             match event {
                 MonitorEvent::Stored(key) => {
                     self.keys[*key as usize].holders.insert(me);

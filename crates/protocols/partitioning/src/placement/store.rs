@@ -6,6 +6,7 @@ use super::node::{Message, MonitorEvent, Timer, Transfer};
 use super::schemes::Layout;
 use super::{Cx, Mutant, Placement, why};
 use consistory_kernel::{Event, Fact, Map, NodeSet, ProcessId, trace};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
@@ -18,6 +19,7 @@ pub(super) struct Store {
     held: Vec<Option<NodeSet>>,
     /// The epoch in which each server last left. Its receipts up to that epoch are ignored.
     departed: Map<ProcessId, u32>,
+    pub(super) monitor_events: Unhashed<Vec<MonitorEvent>>,
 }
 
 impl Store {
@@ -30,7 +32,7 @@ impl Store {
         let held = (0..cx.config().keys as usize)
             .map(|key| Some(view.as_ref()?.owners.0[key].all).filter(|all| all.contains(cx.me())))
             .collect();
-        Self { view, held, departed: Map::new() }
+        Self { view, held, departed: Map::new(), monitor_events: Unhashed::default() }
     }
 
     pub(super) fn install(&mut self, view: Rc<View>) {
@@ -41,24 +43,19 @@ impl Store {
     }
 
     /// Does the work that the master and the servers have in common, after their own part of the step.
-    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<Placement>, monitor_events: &mut Vec<MonitorEvent>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<Placement>) {
+        self.monitor_events.0.clear();
         match event {
             Event::Timer(Timer::Tick) => {
                 cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
                 self.offer(cx);
             }
-            Event::Timer(Timer::Leave) => self.hand_off(cx, monitor_events),
-            Event::Message { from, message } => self.on_message(cx, from, message, monitor_events),
+            Event::Timer(Timer::Leave) => self.hand_off(cx),
+            Event::Message { from, message } => self.on_message(cx, from, message),
         }
     }
 
-    fn on_message(
-        &mut self,
-        cx: &mut Cx<'_>,
-        from: ProcessId,
-        message: Message,
-        monitor_events: &mut Vec<MonitorEvent>,
-    ) {
+    fn on_message(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: Message) {
         let own = self.epoch();
         match message {
             Message::Members(view) if view.epoch > own => {
@@ -74,7 +71,7 @@ impl Store {
             }
             Message::Keys(keys) => {
                 trace!(cx, "keys", from, keys.len());
-                self.insert(cx, Transfer { from, to: cx.me(), handoff: None, keys: keys.clone() }, monitor_events);
+                self.insert(cx, Transfer { from, to: cx.me(), handoff: None, keys: keys.clone() });
                 cx.send(from, Message::Receipt { epoch: own, has: keys, lacks: Vec::new() });
             }
             Message::Handoff(epoch, keys) => {
@@ -85,7 +82,7 @@ impl Store {
                 for known in self.held.iter_mut().flatten() {
                     known.remove(from);
                 }
-                self.insert(cx, Transfer { from, to: cx.me(), handoff: Some(epoch), keys }, monitor_events);
+                self.insert(cx, Transfer { from, to: cx.me(), handoff: Some(epoch), keys });
             }
             Message::Receipt { epoch, .. } if self.departed.get(&from).is_some_and(|left| epoch <= *left) => {
                 trace!(cx, "receipt", from);
@@ -98,19 +95,19 @@ impl Store {
                     trace!(cx, "ignore");
                     return;
                 }
-                self.on_receipt(cx, from, has, lacks, monitor_events);
+                self.on_receipt(cx, from, has, lacks);
             }
             Message::Members(_) => trace!(cx, "view"),
             Message::Heartbeat { .. } | Message::Goodbye { .. } => {}
         }
     }
 
-    fn insert(&mut self, cx: &mut Cx<'_>, transfer: Transfer, monitor_events: &mut Vec<MonitorEvent>) {
+    fn insert(&mut self, cx: &mut Cx<'_>, transfer: Transfer) {
         let mut count = 0_usize;
         for key in &transfer.keys {
             self.held[*key as usize].get_or_insert_with(|| {
                 count += 1;
-                monitor_events.push(MonitorEvent::Stored(*key));
+                self.monitor_events.0.push(MonitorEvent::Stored(*key));
                 NodeSet::EMPTY
             });
         }
@@ -119,18 +116,11 @@ impl Store {
             cx.note(key, &[("from", Fact::Process(transfer.from)), ("count", Fact::count(count))]);
         }
         let key = if cx.me() == MASTER { "placement.why.keeps" } else { "placement.why.takes" };
-        why::report_keys(cx, monitor_events, || text!(key, from = transfer.from));
-        monitor_events.push(MonitorEvent::Received(transfer));
+        why::report_keys(cx, &self.monitor_events.0, || text!(key, from = transfer.from));
+        self.monitor_events.0.push(MonitorEvent::Received(transfer));
     }
 
-    fn on_receipt(
-        &mut self,
-        cx: &mut Cx<'_>,
-        from: ProcessId,
-        mut has: Vec<u32>,
-        mut lacks: Vec<u32>,
-        monitor_events: &mut Vec<MonitorEvent>,
-    ) {
+    fn on_receipt(&mut self, cx: &mut Cx<'_>, from: ProcessId, mut has: Vec<u32>, mut lacks: Vec<u32>) {
         let Some(view) = &self.view else { return };
         lacks.retain(|key| self.held[*key as usize].is_some());
         let is_early = cx.has_mutant(Mutant::HandOverBeforeCopy) && !lacks.is_empty();
@@ -139,7 +129,7 @@ impl Store {
         }
         if !lacks.is_empty() {
             trace!(cx, "send-keys", lacks.len());
-            send(cx, Transfer { from: cx.me(), to: from, handoff: None, keys: lacks }, monitor_events);
+            send(cx, Transfer { from: cx.me(), to: from, handoff: None, keys: lacks }, &mut self.monitor_events.0);
         }
         trace!(cx, "confirm", has.len());
         for key in has {
@@ -150,11 +140,11 @@ impl Store {
             };
             if held.take_if(is_spare).is_some() {
                 trace!(cx, "delete");
-                monitor_events.push(MonitorEvent::Deleted(key));
+                self.monitor_events.0.push(MonitorEvent::Deleted(key));
             }
         }
         let key = if is_early { "placement.why.deletes_early" } else { "placement.why.deletes" };
-        why::report_keys(cx, monitor_events, || text!(key, epoch = view.epoch));
+        why::report_keys(cx, &self.monitor_events.0, || text!(key, epoch = view.epoch));
     }
 
     /// Offers each owner the keys that it is not known to hold.
@@ -172,22 +162,22 @@ impl Store {
 
     /// Sends the keys to their next owners, in the last step of a node that leaves. It cannot wait for receipts, and the
     /// owners may be leaving too, so the master gets a copy and waits in its place.
-    fn hand_off(&self, cx: &mut Cx<'_>, monitor_events: &mut Vec<MonitorEvent>) {
+    fn hand_off(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "leave");
         because(cx, || Decision::cause(text!("placement.why.hands_off")));
         let (me, epoch) = (cx.me(), self.epoch());
         let rest = self.view.as_ref().map(|view| Layout { members: view.layout.members.without(me), ..view.layout });
         let mut batches = match rest.filter(|rest| !rest.members.is_empty()) {
-            Some(rest) => self.unconfirmed(me, &View::new(cx.config(), epoch, rest, rest.members, None)),
+            Some(rest) => self.unconfirmed(me, &View::new(cx.config(), epoch, rest, None)),
             None => Map::new(),
         };
         if me != MASTER && self.keys().next().is_some() {
             batches.insert(MASTER, self.keys().collect());
         }
         for (to, keys) in batches {
-            send(cx, Transfer { from: me, to, handoff: Some(epoch), keys }, monitor_events);
+            send(cx, Transfer { from: me, to, handoff: Some(epoch), keys }, &mut self.monitor_events.0);
         }
-        monitor_events.push(MonitorEvent::Leaving);
+        self.monitor_events.0.push(MonitorEvent::Leaving);
     }
 
     /// Returns, for each other owner in `view`, the keys that it is not known to hold.

@@ -312,7 +312,7 @@ fn dropped_key(world: &World<Placement>, violation: &Violation) -> Option<(Proce
         return None;
     }
     let id = *violation.nodes.first()?;
-    let events = world.node(id).into_iter().flat_map(|node| &node.monitor_events.0);
+    let events = world.node(id).into_iter().flat_map(|node| &node.store().monitor_events.0);
     let deleted = events.filter_map(|event| if let MonitorEvent::Deleted(key) = event { Some(*key) } else { None });
     let has_no_holder =
         |key: &u32| world.monitor().keys.get(*key as usize).is_some_and(|copies| copies.holders.is_empty());

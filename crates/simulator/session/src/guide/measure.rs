@@ -85,6 +85,11 @@ pub(super) struct Check {
 }
 
 impl Check {
+    /// Requires every operation to succeed.
+    pub(super) const ALL_ANSWERED: Self = Self::new("guide.unanswered", Measure::Unanswered, Threshold::AtMost(0));
+    /// Counts the messages between nodes, as a cost.
+    pub(super) const MESSAGES: Self = Self::new("guide.messages", Measure::Messages, Threshold::None);
+
     pub(super) const fn new(name: &'static str, measure: Measure, threshold: Threshold) -> Self {
         Self { name, measure, threshold, since: None, at: None, key: None, finished: None }
     }

@@ -19,9 +19,8 @@ impl Requirements {
         let Some(topic) = parts.next().and_then(|id| TOPICS.iter().position(|topic| topic.id == id)) else {
             return Self::default();
         };
-        let indices = parts
-            .filter_map(|id| TOPICS[topic].trials.iter().position(|trial| trial.id == id))
-            .filter(|index| *index > 0);
+        let index_of = |id| TOPICS[topic].trials.iter().position(|trial| trial.id == id);
+        let indices = parts.filter_map(index_of).filter(|index| *index > 0);
         Self { topic, needs: indices.fold(0, |needs, index| needs | 1 << index) }
     }
 

@@ -4,6 +4,9 @@
 use crate::guide::measure::{Check, Measure, Threshold};
 use crate::guide::trial::{Topic, Trial};
 
+const ONE_QUERY: Check = Check::new("guide.queries", Measure::Own("queries"), Threshold::AtMost(1));
+const WRITE_STORED: Check = Check::new("guide.write-stored", Measure::So("stores db u 1"), Threshold::Yes);
+
 const fn fresh(condition: &'static str) -> Check {
     Check::new("guide.no-stale-entry", Measure::So(condition), Threshold::Yes)
 }
@@ -39,27 +42,13 @@ pub(super) const TOPIC: Topic = Topic {
                 (260, "client c1 read x"),
             ],
         ),
-        Trial::new(
-            "stampede",
-            "guide.cache.stampede",
-            Check::new("guide.queries", Measure::Own("queries"), Threshold::AtMost(1)).between(490, 650),
-        )
-        .running(650, &[(500, "client c1 read y"), (500, "client c2 read y"), (500, "client c3 read y")]),
-        Trial::new(
-            "replica",
-            "guide.cache.replica",
-            Check::new("guide.unanswered", Measure::Unanswered, Threshold::AtMost(0)).on_key("z").at(790),
-        )
-        .running(850, &[(700, "pause db"), (700, "client c2 read z"), (800, "resume db")])
-        .with_settings("replica_reads=on"),
-        Trial::new(
-            "durable",
-            "guide.cache.durable",
-            Check::new("guide.write-stored", Measure::So("stores db u 1"), Threshold::Yes)
-                .provided("outcome c1 ok")
-                .at(1_090),
-        )
-        .running(1_100, &[(900, "client c1 write u 1"), (980, "crash cache"), (990, "restart cache")]),
+        Trial::new("stampede", "guide.cache.stampede", ONE_QUERY.between(490, 650))
+            .running(650, &[(500, "client c1 read y"), (500, "client c2 read y"), (500, "client c3 read y")]),
+        Trial::new("replica", "guide.cache.replica", Check::ALL_ANSWERED.on_key("z").at(790))
+            .running(850, &[(700, "pause db"), (700, "client c2 read z"), (800, "resume db")])
+            .with_settings("replica_reads=on"),
+        Trial::new("durable", "guide.cache.durable", WRITE_STORED.provided("outcome c1 ok").at(1_090))
+            .running(1_100, &[(900, "client c1 write u 1"), (980, "crash cache"), (990, "restart cache")]),
         // The server's Update arrives after its crash, and after a read has filled the cache.
         Trial::new("writer", "guide.cache.writer", fresh("not differs v")).running(
             1_700,

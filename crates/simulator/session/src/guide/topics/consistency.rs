@@ -5,6 +5,7 @@ use crate::guide::trial::{Step, Topic, Trial};
 use consistory_checks::Model;
 
 const LINEARIZABLE: Check = Check::new("guide.linearizable", Measure::Explained(Model::Linearizable), Threshold::Yes);
+const LOW_LATENCY: Check = Check::new("guide.latency_ms", Measure::Latency, Threshold::AtMost(30_000));
 
 const PARTITION: Step = (2_200, "partition {n1 c1} {n2 n3 c2}");
 /// Lets c1 move on to its next operation when the minority side does not respond.
@@ -27,12 +28,8 @@ pub(super) const TOPIC: Topic = Topic {
         ("guide.consistency.crdt", "guide.caveat.last-writer"),
     ],
     trials: &[
-        Trial::new(
-            "price",
-            "guide.consistency.price",
-            Check::new("guide.messages", Measure::Messages, Threshold::None),
-        )
-        .running(2_400, &[(400, "workload c1 read=1 write=1 every=100ms")]),
+        Trial::new("price", "guide.consistency.price", Check::MESSAGES)
+            .running(2_400, &[(400, "workload c1 read=1 write=1 every=100ms")]),
         Trial::new("fresh", "guide.consistency.fresh", LINEARIZABLE.on_key("x").provided("idle")).running(
             5_500,
             &[
@@ -43,12 +40,7 @@ pub(super) const TOPIC: Topic = Topic {
                 (3_800, "client c2 via n2 read x"),
             ],
         ),
-        Trial::new(
-            "cut",
-            "guide.consistency.cut",
-            Check::new("guide.unanswered", Measure::Unanswered, Threshold::AtMost(0)).on_key("y").at(3_600),
-        )
-        .running(
+        Trial::new("cut", "guide.consistency.cut", Check::ALL_ANSWERED.on_key("y").at(3_600)).running(
             3_600,
             &[PARTITION, SHORT_TIMEOUT, (3_000, "client c1 via n1 write y 1"), (3_000, "client c2 via n2 write y 2")],
         ),
@@ -63,25 +55,21 @@ pub(super) const TOPIC: Topic = Topic {
                 (3_800, "client c2 via n2 read d"),
             ],
         ),
-        Trial::new(
-            "local",
-            "guide.consistency.local",
-            Check::new("guide.latency_ms", Measure::Latency, Threshold::AtMost(30_000)).on_key("w").at(1_200),
-        )
-        .running(
-            1_200,
-            &[
-                (0, "latency n1 -> n1 1ms"),
-                (0, "latency c1 -> n1 1ms"),
-                (0, "latency n1 -> c1 1ms"),
-                (0, "latency n2 -> n2 1ms"),
-                (0, "latency c2 -> n2 1ms"),
-                (0, "latency n2 -> c2 1ms"),
-                (700, "client c1 via n1 write w 1"),
-                (700, "client c2 via n2 write w 2"),
-            ],
-        )
-        .with_settings("latency=30ms..50ms"),
+        Trial::new("local", "guide.consistency.local", LOW_LATENCY.on_key("w").at(1_200))
+            .running(
+                1_200,
+                &[
+                    (0, "latency n1 -> n1 1ms"),
+                    (0, "latency c1 -> n1 1ms"),
+                    (0, "latency n1 -> c1 1ms"),
+                    (0, "latency n2 -> n2 1ms"),
+                    (0, "latency c2 -> n2 1ms"),
+                    (0, "latency n2 -> c2 1ms"),
+                    (700, "client c1 via n1 write w 1"),
+                    (700, "client c2 via n2 write w 2"),
+                ],
+            )
+            .with_settings("latency=30ms..50ms"),
         Trial::new("seat", "guide.consistency.seat", LINEARIZABLE.on_key("s").provided("idle")).running(
             5_500,
             &[

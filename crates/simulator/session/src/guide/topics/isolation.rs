@@ -4,6 +4,8 @@ use crate::guide::measure::{Check, Measure, Threshold};
 use crate::guide::trial::{Topic, Trial};
 
 const NO_CYCLE: Check = Check::new("guide.cycles", Measure::Own("cycles"), Threshold::AtMost(0));
+const ABORTS: Check = Check::new("guide.aborts", Measure::Own("aborts"), Threshold::None);
+const WRITE_STORED: Check = Check::new("guide.write-stored", Measure::So("value w 1"), Threshold::Yes);
 
 pub(super) const TOPIC: Topic = Topic {
     id: "isolation",
@@ -25,12 +27,7 @@ pub(super) const TOPIC: Topic = Topic {
         ("guide.isolation.mysql-serializable", "guide.caveat.aborts"),
     ],
     trials: &[
-        Trial::new(
-            "price",
-            "guide.isolation.price",
-            Check::new("guide.aborts", Measure::Own("aborts"), Threshold::None),
-        )
-        .running(
+        Trial::new("price", "guide.isolation.price", ABORTS).running(
             440,
             &[
                 (0, "client c1 write z 0"),
@@ -98,12 +95,7 @@ pub(super) const TOPIC: Topic = Topic {
                 (670, "client c2 commit"),
             ],
         ),
-        Trial::new(
-            "unblocked",
-            "guide.isolation.unblocked",
-            Check::new("guide.write-stored", Measure::So("value w 1"), Threshold::Yes).at(820),
-        )
-        .running(
+        Trial::new("unblocked", "guide.isolation.unblocked", WRITE_STORED.at(820)).running(
             860,
             &[
                 (730, "client c1 write w 0"),

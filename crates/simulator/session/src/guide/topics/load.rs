@@ -7,6 +7,8 @@ const DURATION_MS: u64 = 6_000;
 
 /// 25 requests are one second of work for a server.
 const QUEUE: Check = Check::new("guide.queue", Measure::Own("longest_queue"), Threshold::AtMost(25));
+const AFFINITY: Check =
+    Check::new("guide.affinity_permille", Measure::Own("affinity_permille"), Threshold::AtLeast(250));
 
 const fn response_time(threshold: Threshold) -> Check {
     Check::new("guide.response_ms", Measure::Own("mean_ms"), threshold)
@@ -32,13 +34,7 @@ pub(super) const TOPIC: Topic = Topic {
             .running(DURATION_MS, &[])
             .with_settings("stale=500ms"),
         // The threshold is three times an even share among twelve servers.
-        Trial::new(
-            "sticky",
-            "guide.load.sticky",
-            Check::new("guide.affinity_permille", Measure::Own("affinity_permille"), Threshold::AtLeast(250)),
-        )
-        .running(DURATION_MS, &[])
-        .with_settings("hot=4%"),
+        Trial::new("sticky", "guide.load.sticky", AFFINITY).running(DURATION_MS, &[]).with_settings("hot=4%"),
         Trial::new("hot", "guide.load.hot", QUEUE).running(DURATION_MS, &[]).with_settings("hot=20%"),
     ],
     conflicts: &[],

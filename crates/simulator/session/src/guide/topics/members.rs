@@ -3,6 +3,8 @@
 use crate::guide::measure::{Check, Measure, Threshold};
 use crate::guide::trial::{Topic, Trial};
 
+const MESSAGE_RATE: Check = Check::new("guide.message-rate", Measure::Messages, Threshold::AtMost(1_000));
+
 const fn detection_time(threshold: Threshold) -> Check {
     Check::new("guide.detection_ms", Measure::Own("detection_ms"), threshold)
 }
@@ -38,13 +40,7 @@ pub(super) const TOPIC: Topic = Topic {
             )
             .with_settings("latency=5ms..45ms"),
         Trial::new("link", "guide.members.link", false_positives(0)).running(2_000, &[(100, "cut n1 -- n4")]),
-        Trial::new(
-            "many",
-            "guide.members.many",
-            Check::new("guide.message-rate", Measure::Messages, Threshold::AtMost(1_000)).at(1_000),
-        )
-        .running(1_000, &[])
-        .with_settings("nodes=20"),
+        Trial::new("many", "guide.members.many", MESSAGE_RATE.at(1_000)).running(1_000, &[]).with_settings("nodes=20"),
     ],
     conflicts: &[],
     results: include_str!("results/members.txt"),

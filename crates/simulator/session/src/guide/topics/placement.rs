@@ -5,6 +5,9 @@ use crate::guide::trial::{Topic, Trial};
 
 /// An even share is 250 replicas, or 500 with two replicas of each key.
 const MOVED: Check = Check::new("guide.moved", Measure::Own("moved"), Threshold::AtMost(600)).provided("placed");
+const FULLEST: Check = Check::new("guide.fullest", Measure::Own("fullest"), Threshold::None);
+const EVEN_SPREAD: Check = Check::new("guide.spread_permille", Measure::Own("spread_permille"), Threshold::AtMost(200));
+const NO_LOST_KEYS: Check = Check::new("guide.lost-keys", Measure::Own("lost"), Threshold::AtMost(0));
 
 pub(super) const TOPIC: Topic = Topic {
     id: "placement",
@@ -21,28 +24,13 @@ pub(super) const TOPIC: Topic = Topic {
     ],
     caveats: &[],
     trials: &[
-        Trial::new(
-            "price",
-            "guide.placement.price",
-            Check::new("guide.fullest", Measure::Own("fullest"), Threshold::None),
-        )
-        .running(100, &[]),
+        Trial::new("price", "guide.placement.price", FULLEST).running(100, &[]),
         Trial::new("grow", "guide.placement.grow", MOVED.at(400)).running(400, &[(10, "join n9")]),
         Trial::new("shrink", "guide.placement.shrink", MOVED.between(400, 800)).running(800, &[(410, "leave n2")]),
-        Trial::new(
-            "even",
-            "guide.placement.even",
-            Check::new("guide.spread_permille", Measure::Own("spread_permille"), Threshold::AtMost(200))
-                .provided("placed"),
-        )
-        .running(100, &[]),
-        Trial::new(
-            "crash",
-            "guide.placement.crash",
-            Check::new("guide.lost-keys", Measure::Own("lost"), Threshold::AtMost(0)).provided("placed"),
-        )
-        .running(1_400, &[(810, "crash n3")])
-        .with_replicas(2),
+        Trial::new("even", "guide.placement.even", EVEN_SPREAD.provided("placed")).running(100, &[]),
+        Trial::new("crash", "guide.placement.crash", NO_LOST_KEYS.provided("placed"))
+            .running(1_400, &[(810, "crash n3")])
+            .with_replicas(2),
     ],
     conflicts: &[],
     results: include_str!("results/placement.txt"),

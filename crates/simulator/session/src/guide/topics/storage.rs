@@ -5,6 +5,9 @@ use crate::guide::measure::{Check, Measure, Threshold};
 use crate::guide::trial::{Topic, Trial};
 
 const LOST: Check = Check::new("guide.lost-chunks", Measure::Own("lost_chunks"), Threshold::AtMost(0));
+const STORED: Check = Check::new("guide.stored_mb", Measure::Own("stored_mb"), Threshold::None);
+const QUICK_RECOVERY: Check =
+    Check::new("guide.recovery_ms", Measure::Own("recovery_ms"), Threshold::AtMost(1_800_000));
 
 pub(super) const TOPIC: Topic = Topic {
     id: "storage",
@@ -19,12 +22,7 @@ pub(super) const TOPIC: Topic = Topic {
     ],
     caveats: &[],
     trials: &[
-        Trial::new(
-            "price",
-            "guide.storage.price",
-            Check::new("guide.stored_mb", Measure::Own("stored_mb"), Threshold::None),
-        )
-        .running(100, &[]),
+        Trial::new("price", "guide.storage.price", STORED).running(100, &[]),
         Trial::new("pair", "guide.storage.pair", LOST.between(2_000, 2_600))
             .running(
                 2_600,
@@ -46,12 +44,8 @@ pub(super) const TOPIC: Topic = Topic {
                 (4_500, "crash n13 lose-disk"),
             ],
         ),
-        Trial::new(
-            "quick",
-            "guide.storage.quick",
-            Check::new("guide.recovery_ms", Measure::Own("recovery_ms"), Threshold::AtMost(1_800_000)).at(2_000),
-        )
-        .running(2_000, &[(10, "crash n5 lose-disk"), (2_000, "restart n5")]),
+        Trial::new("quick", "guide.storage.quick", QUICK_RECOVERY.at(2_000))
+            .running(2_000, &[(10, "crash n5 lose-disk"), (2_000, "restart n5")]),
     ],
     conflicts: &[],
     results: include_str!("results/storage.txt"),

@@ -5,6 +5,10 @@ use crate::guide::measure::{Check, Measure, Threshold};
 use crate::guide::trial::{Step, Topic, Trial};
 use consistory_checks::Model;
 
+const SERIALIZABLE: Check = Check::new("guide.serializable", Measure::Explained(Model::Serializable), Threshold::Yes);
+const DECIDED: Check = Check::new("guide.decided", Measure::So("quiet"), Threshold::Yes);
+const NOTHING_BROKEN: Check = Check::new("guide.broken", Measure::Broken, Threshold::AtMost(0));
+
 const OPEN_ACCOUNTS: Step = (0, "client c1 via tm txn write x 100, write y 0");
 const TRANSFER: &str = "client c1 via tm txn add x -20, add y 20";
 
@@ -24,18 +28,9 @@ pub(super) const TOPIC: Topic = Topic {
         ("guide.transactions.saga", "guide.caveat.saga"),
     ],
     trials: &[
-        Trial::new(
-            "price",
-            "guide.transactions.price",
-            Check::new("guide.messages", Measure::Messages, Threshold::None),
-        )
-        .running(500, &[OPEN_ACCOUNTS, (200, TRANSFER)]),
-        Trial::new(
-            "isolated",
-            "guide.transactions.isolated",
-            Check::new("guide.serializable", Measure::Explained(Model::Serializable), Threshold::Yes),
-        )
-        .running(
+        Trial::new("price", "guide.transactions.price", Check::MESSAGES)
+            .running(500, &[OPEN_ACCOUNTS, (200, TRANSFER)]),
+        Trial::new("isolated", "guide.transactions.isolated", SERIALIZABLE).running(
             3_400,
             &[
                 OPEN_ACCOUNTS,
@@ -44,18 +39,9 @@ pub(super) const TOPIC: Topic = Topic {
                 (3_200, "client c2 via tm txn read x, read y"),
             ],
         ),
-        Trial::new(
-            "coordinator",
-            "guide.transactions.coordinator",
-            Check::new("guide.decided", Measure::So("quiet"), Threshold::Yes),
-        )
-        .running(6_500, &[OPEN_ACCOUNTS, (3_500, TRANSFER), (3_535, "crash tm")]),
-        Trial::new(
-            "cut",
-            "guide.transactions.cut",
-            Check::new("guide.broken", Measure::Broken, Threshold::AtMost(0)).provided("quiet"),
-        )
-        .running(
+        Trial::new("coordinator", "guide.transactions.coordinator", DECIDED)
+            .running(6_500, &[OPEN_ACCOUNTS, (3_500, TRANSFER), (3_535, "crash tm")]),
+        Trial::new("cut", "guide.transactions.cut", NOTHING_BROKEN.provided("quiet")).running(
             6_500,
             &[
                 OPEN_ACCOUNTS,
@@ -67,12 +53,7 @@ pub(super) const TOPIC: Topic = Topic {
                 (4_500, "heal"),
             ],
         ),
-        Trial::new(
-            "unlocked",
-            "guide.transactions.unlocked",
-            Check::new("guide.unanswered", Measure::Unanswered, Threshold::AtMost(0)).between(840, 950),
-        )
-        .running(
+        Trial::new("unlocked", "guide.transactions.unlocked", Check::ALL_ANSWERED.between(840, 950)).running(
             1_300,
             &[
                 OPEN_ACCOUNTS,

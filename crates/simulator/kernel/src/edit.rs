@@ -159,7 +159,63 @@ pub enum RuleState {
     Off,
 }
 
+/// What an [`Edit`] applies to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EditScope {
+    /// A single process.
+    Process(ProcessId),
+    /// More than this process, at which its step is recorded: for example, a link from it.
+    Around(ProcessId),
+    /// A message in flight.
+    Message(MessageId),
+    /// The whole run.
+    World,
+}
+
 impl Edit {
+    /// Returns what the edit applies to.
+    pub fn scope(&self) -> EditScope {
+        match self {
+            Self::Crash(node, _)
+            | Self::Restart(node)
+            | Self::Leave(node)
+            | Self::Join(node)
+            | Self::Pause(node)
+            | Self::Resume(node)
+            | Self::Skew(node, _)
+            | Self::Rearm(node, _)
+            | Self::Slow(node, _)
+            | Self::SlowDisk(node, _)
+            | Self::Jump(node, _)
+            | Self::Workload(node, _)
+            | Self::Patience(node, _)
+            | Self::Fire(node, _)
+            | Self::Invoke { client: node, .. } => EditScope::Process(*node),
+            Self::Flap { from, .. }
+            | Self::Cut(from, _)
+            | Self::Mend(from, _)
+            | Self::LinkLatency(from, _, _)
+            | Self::NextMessage { from, .. } => EditScope::Around(*from),
+            Self::Answer(choice) if self.new_seed().is_some() => EditScope::Around(choice.process),
+            Self::Answer(choice) => EditScope::Process(choice.process),
+            Self::Order(command) if let Recipients::Node(node) = command.whom => EditScope::Around(node),
+            Self::Message(id, _) => EditScope::Message(*id),
+            Self::Partition(_)
+            | Self::Heal
+            | Self::Latency(_)
+            | Self::Loss(_)
+            | Self::Duplication(_)
+            | Self::Reordering(_)
+            | Self::Calm
+            | Self::Storm(_)
+            | Self::Adversary(_)
+            | Self::Rule(..)
+            | Self::Play(_)
+            | Self::Order(_)
+            | Self::Tune(..) => EditScope::World,
+        }
+    }
+
     /// Creates an [`Edit::Invoke`] from a typed operation.
     pub fn invoke<Op: Hash + 'static>(client: ProcessId, op: Op, target: Option<ProcessId>) -> Self {
         Self::Invoke { client, op: Opaque::new(op), target }

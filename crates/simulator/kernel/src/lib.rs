@@ -121,7 +121,7 @@ pub use client::{ClientPolicy, ClientState, Outcome, PendingOperation};
 pub use core::{Counters, Limit, Limits, Violation};
 pub use cx::Cx;
 pub use digest::Digest;
-pub use edit::{DiskOutcome, Edit, MessageAction, NodeCommand, PlayMode, Recipients, RuleState, Setting};
+pub use edit::{DiskOutcome, Edit, EditScope, MessageAction, NodeCommand, PlayMode, Recipients, RuleState, Setting};
 pub use evidence::{Account, EndedMessage, Evidence};
 pub use facts::Fact;
 pub use fault::{Fault, FaultSet};

@@ -42,11 +42,11 @@ pub(crate) const UNSCHEDULED: u32 = u32::MAX;
 
 /// An action to apply to the next matching message on a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Interceptor {
-    from: ProcessId,
-    to: ProcessId,
-    kind: Option<u8>,
-    act: MessageAction,
+pub(crate) struct Interceptor {
+    pub(crate) from: ProcessId,
+    pub(crate) to: ProcessId,
+    pub(crate) kind: Option<u8>,
+    pub(crate) act: MessageAction,
 }
 
 /// The maximum number of groups in a partition. Each takes one bit.
@@ -162,8 +162,8 @@ impl Network {
         self.masks.clear();
     }
 
-    pub(crate) fn add_interceptor(&mut self, from: ProcessId, to: ProcessId, kind: Option<u8>, act: MessageAction) {
-        self.interceptors.push(Interceptor { from, to, kind, act });
+    pub(crate) fn add_interceptor(&mut self, interceptor: Interceptor) {
+        self.interceptors.push(interceptor);
     }
 
     /// Removes the first interceptor that matches a message, and returns its action.

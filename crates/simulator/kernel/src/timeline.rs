@@ -48,6 +48,12 @@ struct Branch {
 }
 
 impl Branch {
+    /// Creates a branch that starts at `tip`.
+    fn new(parent: Option<(BranchId, StepId)>, forked_at: Time, journal: Journal, tip: AnyWorld) -> Self {
+        let keyframes = vec![tip.clone()];
+        Self { parent, forked_at, journal, edits: Vec::new(), schedule: Schedule::default(), keyframes, tip }
+    }
+
     /// Applies an edit at the tip and records it.
     fn apply(&mut self, edit: Edit) -> Result<(), EditError> {
         let (step, moment) = (self.tip.steps(), self.tip.moment());
@@ -87,12 +93,9 @@ impl Timeline {
     /// Starts a run from a world whose nodes have just booted, and the journal of those boots.
     pub fn from_world(tip: AnyWorld, journal: Journal) -> Self {
         let interval = INTERVAL.max(INTERVAL_PER_NODE * u32::from(tip.node_count()));
-        let keyframes = vec![tip.clone()];
         let keyframe_bytes = tip.clone_size();
-        let schedule = Schedule::default();
-        let root = Branch { parent: None, forked_at: 0, journal, edits: Vec::new(), schedule, keyframes, tip };
         Self {
-            branches: vec![root],
+            branches: vec![Branch::new(None, 0, journal, tip)],
             current: BranchId(0),
             cursor: None,
             interval,
@@ -205,15 +208,7 @@ impl Timeline {
         // The cursor may be before the first step of the current branch.
         let parent = BranchId(count(self.owner(self.current, StepId(first.0.saturating_sub(1)))));
         self.keyframe_bytes += cursor.clone_size();
-        let branch = Branch {
-            parent: Some((parent, first)),
-            forked_at: cursor.time(),
-            journal: Journal::from_step(first),
-            edits: Vec::new(),
-            schedule: Schedule::default(),
-            keyframes: vec![cursor.clone()],
-            tip: cursor,
-        };
+        let branch = Branch::new(Some((parent, first)), cursor.time(), Journal::from_step(first), cursor);
         self.current = BranchId(u32::try_from(self.branches.len()).unwrap_or(u32::MAX));
         self.branches.push(branch);
     }

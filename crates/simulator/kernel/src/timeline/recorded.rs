@@ -90,9 +90,8 @@ impl Timeline {
 
     /// Iterates in order over the invocations and completions on a branch's path that precede the step `before`.
     pub fn operations_on(&self, branch: BranchId, before: StepId) -> impl DoubleEndedIterator<Item = &OperationEvent> {
-        self.path_of(branch)
-            .into_iter()
-            .flat_map(move |segment| segment.journal.operations_before(segment.until.min(before)))
+        let segments = self.path_of(branch).into_iter();
+        segments.flat_map(move |segment| segment.journal.operations_before(segment.until.min(before)))
     }
 
     /// Returns the record of a step on the current path.

@@ -2,10 +2,10 @@
 
 use super::{AnyWorld, EditError};
 use crate::journal::{Journal, MarkKind, StepKind};
-use crate::network::{GROUPS_MAX, Network};
+use crate::network::{GROUPS_MAX, Interceptor, Network};
 use crate::{
-    ClientState, DiskOutcome, Edit, Fact, Fate, Latency, MessageAction, MessageId, OpKind, PPM, Ppm, ProcessId,
-    ProcessStatus, Recipients, RuleState, StepId, Target, Time, Workload, notes,
+    ClientState, DiskOutcome, Edit, EditScope, Fact, Fate, Latency, MessageAction, MessageId, OpKind, PPM, Ppm,
+    ProcessId, ProcessStatus, Recipients, RuleState, StepId, Target, Time, Workload, notes,
 };
 use std::rc::Rc;
 
@@ -208,46 +208,13 @@ impl AnyWorld {
     }
 
     fn actor(&self, edit: &Edit) -> ProcessId {
-        match edit {
-            Edit::Crash(node, _)
-            | Edit::Restart(node)
-            | Edit::Leave(node)
-            | Edit::Join(node)
-            | Edit::Pause(node)
-            | Edit::Resume(node)
-            | Edit::Skew(node, _)
-            | Edit::Rearm(node, _)
-            | Edit::Slow(node, _)
-            | Edit::SlowDisk(node, _)
-            | Edit::Jump(node, _)
-            | Edit::Workload(node, _)
-            | Edit::Patience(node, _)
-            | Edit::Fire(node, _)
-            | Edit::Flap { from: node, .. }
-            | Edit::Cut(node, _)
-            | Edit::Mend(node, _)
-            | Edit::LinkLatency(node, _, _)
-            | Edit::NextMessage { from: node, .. }
-            | Edit::Invoke { client: node, .. } => *node,
-            Edit::Answer(choice) => choice.process,
-            Edit::Order(command) if let Recipients::Node(node) = command.whom => node,
-            Edit::Message(id, _) => {
-                let slot = self.flights.find(|flight| flight.id == *id);
+        match edit.scope() {
+            EditScope::Process(process) | EditScope::Around(process) => process,
+            EditScope::Message(id) => {
+                let slot = self.flights.find(|flight| flight.id == id);
                 slot.and_then(|slot| self.flights.get(slot)).map_or(ProcessId(0), |flight| flight.from)
             }
-            Edit::Partition(_)
-            | Edit::Heal
-            | Edit::Latency(_)
-            | Edit::Loss(_)
-            | Edit::Duplication(_)
-            | Edit::Reordering(_)
-            | Edit::Calm
-            | Edit::Storm(_)
-            | Edit::Adversary(_)
-            | Edit::Rule(..)
-            | Edit::Play(_)
-            | Edit::Order(_)
-            | Edit::Tune(..) => ProcessId(0),
+            EditScope::World => ProcessId(0),
         }
     }
 
@@ -289,7 +256,8 @@ impl AnyWorld {
             }
             Edit::Patience(client, policy) => {
                 self.note_process(journal, MarkKind::Client, "kernel.patience", *client);
-                self.set_client_policy(*client, *policy);
+                let slot = self.slot(*client);
+                self.clients[slot].policy = *policy;
             }
             Edit::Play(mode) => self.set_play_mode(*mode),
             Edit::Fire(process, name) => {
@@ -317,7 +285,9 @@ impl AnyWorld {
                     self.note_message_action(journal, *act, *id);
                 }
             }
-            Edit::NextMessage { from, to, kind, act } => self.apply_action_to_next(*from, *to, *kind, *act),
+            &Edit::NextMessage { from, to, kind, act } => {
+                self.apply_action_to_next(Interceptor { from, to, kind, act });
+            }
             Edit::Answer(_) if let Some(seed) = edit.new_seed() => {
                 self.core.chooser.reseed(seed.into());
                 self.note_process(journal, MarkKind::Network, "kernel.reseeded", ProcessId(0));

@@ -2,6 +2,7 @@
 
 use super::AnyWorld;
 use crate::core::Transit;
+use crate::network::Interceptor;
 use crate::queue::EventKind;
 use crate::{Fate, Fault, LossCause, MessageAction, NodeCommand, ProcessId, Purpose, Recipients, Time};
 use std::rc::Rc;
@@ -29,13 +30,8 @@ impl AnyWorld {
 
     /// Applies an action to the oldest matching message, or else to the next one sent. A release applies only to held
     /// messages.
-    pub(super) fn apply_action_to_next(
-        &mut self,
-        from: ProcessId,
-        to: ProcessId,
-        kind: Option<u8>,
-        act: MessageAction,
-    ) {
+    pub(super) fn apply_action_to_next(&mut self, interceptor: Interceptor) {
+        let Interceptor { from, to, kind, act } = interceptor;
         let releases = act == MessageAction::Release;
         let oldest = self.flights.find(|flight| {
             let matching = match flight.fate {
@@ -49,7 +45,7 @@ impl AnyWorld {
         match oldest {
             Some(slot) => self.apply_action(slot, act),
             None if releases => {}
-            None => Rc::make_mut(&mut self.core.network).add_interceptor(from, to, kind, act),
+            None => Rc::make_mut(&mut self.core.network).add_interceptor(interceptor),
         }
     }
 

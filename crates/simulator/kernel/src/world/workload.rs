@@ -4,15 +4,10 @@ use super::AnyWorld;
 use super::clients::UNARMED;
 use crate::journal::{Journal, StepKind};
 use crate::queue::EventKind;
-use crate::{ClientPolicy, OpKind, Pace, ProcessId, Purpose, Target, Workload};
+use crate::{OpKind, Pace, ProcessId, Purpose, Target, Workload};
 use std::rc::Rc;
 
 impl AnyWorld {
-    pub(super) fn set_client_policy(&mut self, client: ProcessId, policy: ClientPolicy) {
-        let slot = self.slot(client);
-        self.clients[slot].policy = policy;
-    }
-
     pub(super) fn set_workload(&mut self, client: ProcessId, workload: Option<Rc<Workload>>) {
         let slot = self.slot(client);
         let state = &mut self.clients[slot];

@@ -1,7 +1,7 @@
 //! A run's events with their causes, independent of the protocol: the input of diagrams and exports.
 
 use crate::views::feed;
-use consistory_kernel::{Edit, MessageId, ProcessId, StepId, StepKind, Time};
+use consistory_kernel::{Edit, EditScope, MessageId, ProcessId, StepId, StepKind, Time};
 use consistory_protocol_api::Recording;
 use consistory_scene::Text;
 
@@ -73,7 +73,7 @@ fn event_at(timeline: &Recording, edits: &[(StepId, &Edit)], step: StepId) -> Op
         }
     };
     let edit = edits.binary_search_by_key(&step, |(step, _)| *step).ok().map(|index| edits[index].1);
-    let process = edit.is_none_or(is_local_edit).then_some(record.actor);
+    let process = edit.is_none_or(|edit| matches!(edit.scope(), EditScope::Process(_))).then_some(record.actor);
     let lines = feed::of_step(timeline, step);
     Some(Event {
         step,
@@ -84,45 +84,4 @@ fn event_at(timeline: &Recording, edits: &[(StepId, &Edit)], step: StepId) -> Op
         is_notable: lines.iter().any(|line| line.notable),
         lines: lines.into_iter().map(|line| line.text).collect(),
     })
-}
-
-/// Returns whether an edit applies to a single process.
-fn is_local_edit(edit: &Edit) -> bool {
-    match edit {
-        Edit::Crash(..)
-        | Edit::Restart(_)
-        | Edit::Leave(_)
-        | Edit::Join(_)
-        | Edit::Pause(_)
-        | Edit::Resume(_)
-        | Edit::Skew(..)
-        | Edit::Rearm(..)
-        | Edit::Slow(..)
-        | Edit::SlowDisk(..)
-        | Edit::Jump(..)
-        | Edit::Workload(..)
-        | Edit::Patience(..)
-        | Edit::Fire(..)
-        | Edit::Invoke { .. } => true,
-        Edit::Answer(_) => edit.new_seed().is_none(),
-        Edit::Cut(..)
-        | Edit::Mend(..)
-        | Edit::Partition(_)
-        | Edit::Heal
-        | Edit::Latency(_)
-        | Edit::LinkLatency(..)
-        | Edit::Loss(_)
-        | Edit::Duplication(_)
-        | Edit::Reordering(_)
-        | Edit::Flap { .. }
-        | Edit::Calm
-        | Edit::Storm(_)
-        | Edit::Adversary(_)
-        | Edit::Play(_)
-        | Edit::Order(_)
-        | Edit::Rule(..)
-        | Edit::Tune(..)
-        | Edit::Message(..)
-        | Edit::NextMessage { .. } => false,
-    }
 }

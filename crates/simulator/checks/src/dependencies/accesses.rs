@@ -1,6 +1,6 @@
 //! Groups the accesses of all transactions by key.
 
-use crate::{Action, Call, Operation, Value};
+use crate::{Action, Call, CallOutcome, Operation, Value};
 use std::collections::BTreeMap;
 
 /// A transaction that took effect or may have.
@@ -15,6 +15,13 @@ pub(super) struct Txn<'h> {
     pub(super) since: u32,
     /// Completion position: transactions invoked later follow it in real time.
     pub(super) until: u32,
+}
+
+impl<'h> Txn<'h> {
+    pub(super) fn as_recorded(index: usize, operation: &'h Operation) -> Self {
+        let is_certain = operation.outcome != CallOutcome::Unknown;
+        Self { operation, index, is_certain, since: operation.invoked, until: operation.ended }
+    }
 }
 
 /// One access to a key.
@@ -53,13 +60,8 @@ pub(super) fn group_by_key<'h>(txns: &[Txn<'h>], aborted: &'h [Operation]) -> Op
     let mut keys: Vec<KeyAccesses<'h>> = Vec::new();
     let mut number = |keys: &mut Vec<KeyAccesses<'h>>, key: &'h Value| {
         *numbers.entry(key).or_insert_with(|| {
-            keys.push(KeyAccesses {
-                key,
-                accesses: Vec::new(),
-                is_list: false,
-                aborted: Vec::new(),
-                aborted_sum: None,
-            });
+            let unused = KeyAccesses { key, accesses: vec![], is_list: false, aborted: vec![], aborted_sum: None };
+            keys.push(unused);
             keys.len() - 1
         })
     };

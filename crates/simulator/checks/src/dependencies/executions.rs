@@ -84,9 +84,8 @@ pub(super) fn lost_update(case: Case<'_>, conflict: &[usize]) -> Option<Anomaly>
 /// Returns each action of a transaction, with its result if it is a read.
 fn results(operation: &Operation) -> impl Iterator<Item = (&Action, Option<&Value>)> {
     let mut returned = operation.returned().into_iter().flat_map(Value::members);
-    actions(operation)
-        .iter()
-        .map(move |action| (action, matches!(action, Action::Read(_)).then(|| returned.next()).flatten()))
+    let mut result_of = move |action: &Action| matches!(action, Action::Read(_)).then(|| returned.next()).flatten();
+    actions(operation).iter().map(move |action| (action, result_of(action)))
 }
 
 /// Counts the writes of a value to a key, with the initial and the aborted ones. Returns `None` for a sum or a list.

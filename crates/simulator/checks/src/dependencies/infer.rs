@@ -8,7 +8,7 @@ use super::lists::List;
 use super::registers::Register;
 use crate::anomaly::Anomaly;
 use crate::history::transaction::holds;
-use crate::{CallOutcome, History, Model, Operation, Value};
+use crate::{History, Model, Operation, Value};
 use std::collections::BTreeMap;
 
 /// The dependencies between the transactions of a history.
@@ -30,13 +30,7 @@ enum Versions<'h> {
 impl<'h> Dependencies<'h> {
     /// Infers the dependencies of a history. Returns `None` if a transaction's results do not match its reads.
     pub(super) fn new(history: &'h History, initial: &'h Value) -> Option<Self> {
-        let txn = |(index, operation): (usize, &'h Operation)| Txn {
-            operation,
-            index,
-            is_certain: operation.outcome != CallOutcome::Unknown,
-            since: operation.invoked,
-            until: operation.ended,
-        };
+        let txn = |(index, operation)| Txn::as_recorded(index, operation);
         Self::among(history.operations().iter().enumerate().map(txn).collect(), history.aborted(), initial)
     }
 
@@ -49,15 +43,9 @@ impl<'h> Dependencies<'h> {
         strict: &[usize],
     ) -> Option<Self> {
         let txn = |index: usize| {
-            let operation = &history.operations()[index];
+            let txn = Txn::as_recorded(index, &history.operations()[index]);
             let is_strict = strict.binary_search(&index).is_ok();
-            Txn {
-                operation,
-                index,
-                is_certain: is_strict && operation.outcome != CallOutcome::Unknown,
-                since: if is_strict { operation.invoked } else { 0 },
-                until: if is_strict { operation.ended } else { u32::MAX },
-            }
+            if is_strict { txn } else { Txn { is_certain: false, since: 0, until: u32::MAX, ..txn } }
         };
         Self::among(relevant.iter().copied().map(txn).collect(), &[], initial)
     }

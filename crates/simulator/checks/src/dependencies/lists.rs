@@ -158,10 +158,8 @@ impl<'h> List<'h> {
             let mut indices = longest.iter().enumerate();
             let twice =
                 indices.find(|(index, value)| self.elements.get(*index).is_none_or(|element| element.value != *value));
-            let tie = || Evidence::Repeated {
-                key: key.clone(),
-                seen: twice.map(|(_, value)| value.clone()).unwrap_or_default(),
-            };
+            let seen = twice.map(|(_, value)| value.clone()).unwrap_or_default();
+            let tie = || Evidence::Repeated { key: key.clone(), seen };
             found.report(Phenomenon::DuplicateElements, reader, reader, tie);
         }
         for element in self.elements.iter().filter(|element| element.writer.is_none()) {

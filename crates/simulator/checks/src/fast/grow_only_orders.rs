@@ -17,7 +17,7 @@ pub(super) fn linearizable(history: &GrowOnly) -> Result<Vec<usize>, Conflict> {
 
 /// Returns a total order that preserves program order, or a conflict.
 pub(super) fn sequential(history: &GrowOnly) -> Result<Vec<usize>, Conflict> {
-    total_order(history, program_order(history, |_| Some(())))
+    total_order(history, program_order(history, |_| ()))
 }
 
 fn total_order(history: &GrowOnly, mut graph: Graph) -> Result<Vec<usize>, Conflict> {
@@ -29,12 +29,12 @@ fn total_order(history: &GrowOnly, mut graph: Graph) -> Result<Vec<usize>, Confl
 
 /// Checks PRAM: every process sees each process's additions in program order. Returns `None` if time runs out.
 pub(super) fn pram(history: &GrowOnly, budget: &mut Budget<'_>) -> Option<Result<(), Conflict>> {
-    check_views(history, &program_order(history, |_| Some(())), budget)
+    check_views(history, &program_order(history, |_| ()), budget)
 }
 
 /// Checks causal memory: PRAM, and an addition after a read follows everything that the read saw.
 pub(super) fn causal(history: &GrowOnly, budget: &mut Budget<'_>) -> Option<Result<(), Conflict>> {
-    let mut graph = program_order(history, |_| Some(()));
+    let mut graph = program_order(history, |_| ());
     match history.visit_first_reads(|by, read| graph.add(by, read, EdgeKind::Visibility)) {
         Ok(()) => check_views(history, &graph, budget),
         Err(conflict) => Some(Err(conflict)),
@@ -43,17 +43,16 @@ pub(super) fn causal(history: &GrowOnly, budget: &mut Budget<'_>) -> Option<Resu
 
 /// Checks monotonic reads: a process sees each object in one order that preserves the program order of the additions.
 pub(super) fn monotonic_reads(history: &GrowOnly, budget: &mut Budget<'_>) -> Option<Result<(), Conflict>> {
-    let graph = program_order(history, |entry| Some((entry.key, entry.access == Access::Adds)));
+    let graph = program_order(history, |entry| (entry.key, entry.access == Access::Adds));
     check_views(history, &graph, budget)
 }
 
 /// Builds the program order between operations of the same `kind`.
-pub(super) fn program_order<K: Ord>(history: &GrowOnly, kind: impl Fn(&SetOperation) -> Option<K>) -> Graph {
+fn program_order<K: Ord>(history: &GrowOnly, kind: impl Fn(&SetOperation) -> K) -> Graph {
     let mut graph = Graph::new(history.entries.len());
     let mut last: BTreeMap<(usize, K), usize> = BTreeMap::new();
     for (index, entry) in history.entries.iter().enumerate() {
-        let Some(kind) = kind(entry) else { continue };
-        let group = (entry.process, kind);
+        let group = (entry.process, kind(entry));
         if let Some(before) = last.get(&group) {
             graph.add(*before, index, EdgeKind::Process(narrow(entry.process)));
         }

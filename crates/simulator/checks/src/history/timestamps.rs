@@ -57,12 +57,8 @@ fn reorder(operations: &mut [Operation], mut permute: impl FnMut(&[Event]) -> Ve
         let invocation = Event { position, time, process, operation: index, is_completion: false };
         events.push(invocation);
         let ended_at = operation.returned().and(operation.ended_at);
-        events.extend(ended_at.map(|time| Event {
-            position: operation.ended,
-            time,
-            is_completion: true,
-            ..invocation
-        }));
+        let completion = |time| Event { position: operation.ended, time, is_completion: true, ..invocation };
+        events.extend(ended_at.map(completion));
     }
     events.sort_by_cached_key(|event| event.position);
     for tied in events.chunk_by(|first, second| first.time == second.time).filter(|tied| tied.len() > 1) {

@@ -3,7 +3,7 @@
 //!
 //! A record becomes known when a poll returns it, or when its send is acknowledged with an offset.
 
-use super::operation::{End, Request};
+use super::operation::End;
 use super::{Access, Anomaly, Kind, Operation, Record};
 use crate::Value;
 use std::collections::BTreeMap;
@@ -66,8 +66,8 @@ impl<'h> Logs<'h> {
         let mut logs = Self { operations, by_key: BTreeMap::new() };
         let mut end_times = Vec::new();
         for (index, operation) in operations.iter().enumerate() {
-            for Access(request) in &operation.accesses {
-                if let Request::Send { key, message, .. } = request {
+            for access in &operation.accesses {
+                if let Access::Send { key, message, .. } = access {
                     logs.log(key).sends.entry(message).or_default().push(index);
                 }
             }
@@ -114,16 +114,16 @@ impl<'h> Logs<'h> {
     fn observe(&mut self, index: usize) -> Checked {
         let operations = self.operations;
         let operation = &operations[index];
-        for Access(request) in &operation.accesses {
-            match (request, operation.end) {
-                (Request::Send { key, message, offset: Some(offset) }, End::Succeeded(_)) => {
+        for access in &operation.accesses {
+            match (access, operation.end) {
+                (Access::Send { key, message, offset: Some(offset) }, End::Succeeded(_)) => {
                     let record = Record::new(key.clone(), *offset, message.clone());
                     self.log(key).acknowledge(&record, index, operation.producer)?;
                 }
-                (Request::Send { key, message, .. }, End::Failed(_)) => {
+                (Access::Send { key, message, .. }, End::Failed(_)) => {
                     self.log(key).check_origin(operations, key, message, index)?;
                 }
-                (Request::Poll { start, records }, End::Succeeded(_)) => self.observe_poll(index, start, records)?,
+                (Access::Poll { start, records }, End::Succeeded(_)) => self.observe_poll(index, start, records)?,
                 _ => {}
             }
         }

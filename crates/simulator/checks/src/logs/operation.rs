@@ -22,12 +22,10 @@ impl Record {
     }
 }
 
-/// A send or a poll.
+/// A send or a poll. The fields are the arguments of [`Access::send`] and [`Access::poll`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Access(pub(super) Request);
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Request {
+#[expect(missing_docs, reason = "the constructors describe the variants")]
+pub enum Access {
     Send { key: Value, message: Value, offset: Option<i64> },
     Poll { start: BTreeMap<Value, i64>, records: Vec<Record> },
 }
@@ -35,13 +33,13 @@ pub(super) enum Request {
 impl Access {
     /// A send, with the offset that was acknowledged, if any.
     pub fn send(key: Value, message: Value, offset: Option<i64>) -> Self {
-        Self(Request::Send { key, message, offset })
+        Self::Send { key, message, offset }
     }
 
     /// A poll that has returned `records`. For each key in `start`, the poll must continue at the given offset. For any
     /// other key, it may begin at any offset.
     pub fn poll(start: BTreeMap<Value, i64>, records: Vec<Record>) -> Self {
-        Self(Request::Poll { start, records })
+        Self::Poll { start, records }
     }
 }
 

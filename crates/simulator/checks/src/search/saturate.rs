@@ -26,10 +26,8 @@ pub(crate) fn saturate(problem: &mut Problem<'_>, budget: &Budget<'_>) {
 fn saturate_registers(problem: &mut Problem<'_>, budget: &Budget<'_>) {
     let Order::Before(_) = problem.order else { return };
     let appended: Vec<bool> = (0..problem.cells).map(|cell| is_appended_to(problem, cell)).collect();
-    let reads: Vec<Read> = (0..problem.items.len())
-        .filter(|item| !appended[problem.items[*item].cell])
-        .filter_map(|item| read(problem, item))
-        .collect();
+    let candidates = (0..problem.items.len()).filter(|item| !appended[problem.items[*item].cell]);
+    let reads: Vec<Read> = candidates.filter_map(|item| read(problem, item)).collect();
     for source in reads.iter().filter_map(|read| read.source) {
         let role = &mut problem.items[source].role;
         // A write that was read has taken effect.

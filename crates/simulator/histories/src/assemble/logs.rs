@@ -5,12 +5,12 @@
 
 use super::clock::Clock;
 use super::operation::{Event, Operation, name, numbers, operations, unfinished};
-use crate::logs::{Access, Positions};
+use crate::logs::Positions;
 use crate::parse::document::Document;
 use crate::parse::record::{Kind, Record};
 use crate::{LogHistory, LogOperation, Message, ParseError};
 use consistory_checks::Value;
-use consistory_checks::logs;
+use consistory_checks::logs::{self, Access};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns whether the records send to logs or poll them.

@@ -1,7 +1,8 @@
 //! Matches the sends of a history with its polls by their messages, because a send need not return an offset.
 
-use super::{Access, LogOperation};
+use super::LogOperation;
 use consistory_checks::Value;
+use consistory_checks::logs::Access;
 use consistory_checks::logs::Record;
 use std::collections::{BTreeMap, BTreeSet};
 

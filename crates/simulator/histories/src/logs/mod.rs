@@ -7,7 +7,7 @@ mod messages;
 mod transactions;
 
 use crate::{Fault, Gaps, Message, SkippedRecords};
-use consistory_checks::logs::{self, Anomaly, Kind, Logs, Record};
+use consistory_checks::logs::{self, Access, Anomaly, Kind, Logs, Record};
 use consistory_checks::{Reason, Value, Verdict};
 use messages::{Messages, Unpolled};
 use std::collections::BTreeMap;
@@ -50,13 +50,6 @@ pub struct LogOperation {
     /// The number of its process.
     pub(crate) producer: u64,
     pub(crate) accesses: Vec<Access>,
-}
-
-/// A send or a poll. The fields are the arguments of [`logs::Access::send`] and [`logs::Access::poll`].
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Access {
-    Send { key: Value, message: Value, offset: Option<i64> },
-    Poll { start: BTreeMap<Value, i64>, records: Vec<Record> },
 }
 
 /// The positions of an operation's invocation and completion among all events of the history.
@@ -178,14 +171,13 @@ impl LogOperation {
     }
 
     fn for_checker(&self, messages: &Messages<'_>) -> logs::Operation {
-        let accesses = self.accesses.iter().cloned().map(|access| match access {
-            Access::Send { key, message, offset } => {
-                let offset = offset.or_else(|| messages.offset(&key, &message));
-                logs::Access::send(key, message, offset)
+        let mut accesses = self.accesses.clone();
+        for access in &mut accesses {
+            if let Access::Send { key, message, offset } = access {
+                *offset = offset.or_else(|| messages.offset(key, message));
             }
-            Access::Poll { start, records } => logs::Access::poll(start, records),
-        });
-        let operation = logs::Operation::new(self.producer, self.positions.invoked as u64, accesses.collect());
+        }
+        let operation = logs::Operation::new(self.producer, self.positions.invoked as u64, accesses);
         match (self.has_succeeded, self.positions.ended) {
             (Some(true), Some(ended)) => operation.succeeded(ended as u64),
             (Some(false), Some(ended)) => operation.failed(ended as u64),

@@ -48,12 +48,10 @@ pub fn describe_step(anomaly: &Anomaly, step: &Step, party: &dyn Fn(TransactionI
                 None => two_values("anomaly.step.overwrote", key, first, second),
             }
         }
-        Evidence::Supposed { key, is_read, first, second } => two_values(
-            if *is_read { "anomaly.step.supposed-read" } else { "anomaly.step.supposed" },
-            key,
-            first,
-            second,
-        ),
+        Evidence::Supposed { key, is_read, first, second } => {
+            let text_key = if *is_read { "anomaly.step.supposed-read" } else { "anomaly.step.supposed" };
+            two_values(text_key, key, first, second)
+        }
         Evidence::Read { key, value } => {
             let text_key = match anomaly.phenomenon {
                 Phenomenon::AbortedRead => "anomaly.step.aborted",

@@ -13,6 +13,8 @@ use consistory_kernel::{ProcessId, Time};
 use consistory_scene::{Arg, OperationState, Text, text};
 use std::collections::BTreeMap;
 
+pub use consistory_histories::Fault as FaultInterval;
+
 /// The maximum number of operations, which the page can show and check without a noticeable delay.
 pub(crate) const OPERATIONS_MAX: usize = 10_000;
 
@@ -60,17 +62,6 @@ pub struct ImportedHistory {
     pub is_schedule: bool,
     /// Whether times are microseconds. Otherwise they only order the records.
     pub is_timed: bool,
-}
-
-/// The interval during which a fault was active.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FaultInterval {
-    /// The fault's name in the file.
-    pub what: String,
-    /// The start time.
-    pub from: Time,
-    /// The end time, or `None` if the fault never ends.
-    pub until: Option<Time>,
 }
 
 /// Returns the supported object types, each as its id and the translation key of its name.
@@ -197,6 +188,7 @@ impl ImportedHistory {
                 None => text(&ids.summary),
             }
         });
+        let (object, initial) = (recorded.subject.object(), recorded.initial.clone());
         Self {
             bands: axis.bands(&recorded.faults),
             subject: if ids.is_some() { "subject.unique-ids" } else { subject_name(recorded.subject) },
@@ -210,12 +202,7 @@ impl ImportedHistory {
             is_schedule: recorded.is_schedule,
             clients: clients.names,
             is_timed: axis.is_timed,
-            seen: ClientHistory::new(
-                seen,
-                recorded.history.clone(),
-                recorded.subject.object(),
-                recorded.initial.clone(),
-            ),
+            seen: ClientHistory::new(seen, recorded.history.clone(), object, initial),
         }
     }
 
@@ -310,7 +297,7 @@ impl Axis {
     }
 
     fn bands(&self, faults: &[Fault]) -> Vec<FaultInterval> {
-        let band = |fault: &Fault| FaultInterval {
+        let band = |fault: &Fault| Fault {
             what: fault.what.clone(),
             from: self.time(fault.from),
             until: fault.until.map(|time| self.time(time)),

@@ -1,7 +1,7 @@
 //! [`Past`]: the latest events of a run, executed again to collect the evidence about them.
 
 use super::actions::{action_text, partition_text};
-use super::player::{Played, Player};
+use super::player::Player;
 use crate::live::LiveRun;
 use crate::registry;
 use crate::views::feed::note_text;
@@ -55,7 +55,7 @@ pub(super) struct StatusChange {
     pub(super) status: ProcessStatus,
 }
 
-/// What [`Past::advance`] has executed.
+/// What [`Past::advance`] or [`Player::step`] has executed.
 pub(crate) enum Advance {
     /// An event of the protocol or of a client.
     Event,
@@ -160,12 +160,12 @@ impl Past {
         let fault = journal.notes_of(event).iter().find(is_fault);
         let is_random_fault = journal.step(event).is_some_and(|record| record.kind == StepKind::Fault);
         let (advance, text) = match (played, fault) {
-            (Played::Skipped, _) => return Some(Advance::Skipped),
-            (Played::Edit(edit), _) => (Advance::Edit(edit), edit_text),
-            (Played::Event, Some(note)) if is_random_fault => {
+            (Advance::Skipped, _) => return Some(Advance::Skipped),
+            (Advance::Edit(edit), _) => (Advance::Edit(edit), edit_text),
+            (_, Some(note)) if is_random_fault => {
                 (Advance::Fault(note.key), Some(note_text(self.spec(), &journal, note)))
             }
-            (Played::Event, _) => (Advance::Event, None),
+            (event, _) => (event, None),
         };
         let is_partition = fault.is_some_and(|note| note.key == notes::PARTITIONED);
         let sides = if is_partition { partition_text(self.world()) } else { None };

@@ -1,5 +1,6 @@
 //! [`Player`]: executes a copy of a run, event by event.
 
+use super::past::Advance;
 use crate::live::LiveRun;
 use consistory_kernel::{AnyWorld, Edit, Journal, Moment, RuleState, StepId, Time};
 use std::collections::VecDeque;
@@ -9,14 +10,6 @@ use std::collections::VecDeque;
 pub(crate) struct Player {
     pub(crate) world: AnyWorld,
     edits: VecDeque<(Moment, Edit)>,
-}
-
-/// What a player has just done.
-pub(crate) enum Played {
-    Event,
-    Edit(Edit),
-    /// The player has skipped an edit that does not apply.
-    Skipped,
 }
 
 impl Player {
@@ -46,14 +39,14 @@ impl Player {
         self.due_edit().map(|(moment, _)| moment.time.max(self.world.time())).or_else(|| self.world.next_time())
     }
 
-    /// Executes the next event or edit. Returns `None` if there is neither.
-    pub(crate) fn step(&mut self, journal: &mut Journal) -> Option<Played> {
+    /// Executes the next event or edit. Returns `None` if there is neither. A fault counts as an event.
+    pub(crate) fn step(&mut self, journal: &mut Journal) -> Option<Advance> {
         if self.due_edit().is_none() {
-            return self.world.step(journal).then_some(Played::Event);
+            return self.world.step(journal).then_some(Advance::Event);
         }
         let (moment, edit) = self.edits.pop_front()?;
         self.world.run_to(moment, journal);
-        Some(if self.world.apply(&edit, journal).is_ok() { Played::Edit(edit) } else { Played::Skipped })
+        Some(if self.world.apply(&edit, journal).is_ok() { Advance::Edit(edit) } else { Advance::Skipped })
     }
 
     /// Executes events and edits until `step` is the next step, or until nothing is left to execute.

@@ -317,7 +317,6 @@ pub(crate) fn protocol_statement_text(spec: &'static AnySpec, order: &str) -> Te
     let exact = spec.command_forms(keyword).find(|(form, _)| form.ends_with(rest));
     let text = exact.or(spec.command_form(keyword)).map_or_else(|| Text::plain(order), |(_, key)| Text::key(key));
     let (second, last) = rest.split_once(' ').unwrap_or((rest, ""));
-    [("all", all), ("first", first), ("rest", rest), ("second", second), ("last", last)]
-        .into_iter()
-        .fold(text, |text, (name, words)| text.with(name, Arg::Plain(words.to_owned())))
+    let parts = [("all", all), ("first", first), ("rest", rest), ("second", second), ("last", last)];
+    parts.into_iter().fold(text, |text, (name, words)| text.with(name, Arg::Plain(words.to_owned())))
 }

@@ -290,10 +290,8 @@ impl ClientHistory {
             };
             if state == OperationState::Pending {
                 open.insert(client, operations.len());
-                operations.push(ObservedOperation {
-                    step: event.step,
-                    ..ObservedOperation::new(client, label, state, time, None)
-                });
+                let invoked = ObservedOperation::new(client, label, state, time, None);
+                operations.push(ObservedOperation { step: event.step, ..invoked });
             } else if let Some(operation) = open.remove(&client).and_then(|index| operations.get_mut(index)) {
                 let ended_at = Some(time);
                 let last_step = Some(event.step);

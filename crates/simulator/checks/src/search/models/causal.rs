@@ -17,7 +17,7 @@ pub(crate) fn pram(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
 /// Checks causal memory: every process sees the writes in an order consistent with causality.
 pub(crate) fn causal(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
     let program = program_pairs(case.history, |_| true);
-    for_some_reads_from(case, budget, |reads_from, budget| check_views(case, &[&program, reads_from].concat(), budget))
+    for_some_reads_from(case, budget, &|reads_from, budget| check_views(case, &[&program, reads_from].concat(), budget))
 }
 
 /// Checks that for each process, its own operations and all other writes have an order consistent with `pairs`.

@@ -157,11 +157,8 @@ impl<'h> LastReads<'h> {
             let item = Item::new(*index, write, 0, Role::Unchecked);
             Item { since: 0, until: if item.role == Role::Optional { u32::MAX } else { 1 }, ..item }
         });
-        let reads = self.reads.iter().map(|(index, read)| Item {
-            since: 2,
-            until: u32::MAX,
-            ..Item::new(*index, read, 0, Role::Checked)
-        });
+        let reads = self.reads.iter().map(|(index, read)| Item::new(*index, read, 0, Role::Checked));
+        let reads = reads.map(|item| Item { since: 2, until: u32::MAX, ..item });
         Problem::of_one_object(case, writes.chain(reads).collect(), Order::RealTime)
     }
 }

@@ -29,36 +29,30 @@ enum OwnIncrements {
     Optional,
 }
 
-/// Checks a model that depends on the reads-from relation, and implies read your writes. `check` decides one
-/// assignment, given as (writer, reader) pairs.
+/// Decides one assignment, given as (writer, reader) pairs.
+type Check<'c> = dyn Fn(&[Pair], &mut Budget<'_>) -> Verdict + 'c;
+
+/// Checks a model that depends on the reads-from relation, and implies read your writes.
 ///
 /// If reads are ambiguous, the history is valid when some assignment is, and invalid when none is.
-pub(crate) fn for_some_reads_from(
-    case: Case<'_>,
-    budget: &mut Budget<'_>,
-    mut check: impl FnMut(&[Pair], &mut Budget<'_>) -> Verdict,
-) -> Verdict {
-    try_assignments(case, OwnIncrements::Implied, budget, &mut check)
+pub(crate) fn for_some_reads_from(case: Case<'_>, budget: &mut Budget<'_>, check: &Check<'_>) -> Verdict {
+    try_assignments(case, OwnIncrements::Implied, budget, check)
 }
 
 /// Like [`for_some_reads_from`], for a model under which a process may miss its own writes.
-pub(crate) fn for_some_weak_reads_from(
-    case: Case<'_>,
-    budget: &mut Budget<'_>,
-    mut check: impl FnMut(&[Pair], &mut Budget<'_>) -> Verdict,
-) -> Verdict {
-    let verdict = try_assignments(case, OwnIncrements::Preferred, budget, &mut check);
+pub(crate) fn for_some_weak_reads_from(case: Case<'_>, budget: &mut Budget<'_>, check: &Check<'_>) -> Verdict {
+    let verdict = try_assignments(case, OwnIncrements::Preferred, budget, check);
     if case.object != Object::Counter || verdict.is_valid() == Some(true) {
         return verdict;
     }
-    try_assignments(case, OwnIncrements::Optional, budget, &mut check)
+    try_assignments(case, OwnIncrements::Optional, budget, check)
 }
 
 fn try_assignments(
     case: Case<'_>,
     own_increments: OwnIncrements,
     budget: &mut Budget<'_>,
-    check: &mut dyn FnMut(&[Pair], &mut Budget<'_>) -> Verdict,
+    check: &Check<'_>,
 ) -> Verdict {
     let combinations_max =
         if own_increments == OwnIncrements::Optional { OPTIONAL_COMBINATIONS_MAX } else { COMBINATIONS_MAX };

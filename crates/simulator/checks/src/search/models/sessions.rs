@@ -66,7 +66,7 @@ pub(crate) fn monotonic_reads(case: Case<'_>, budget: &mut Budget<'_>) -> Verdic
 
 pub(crate) fn monotonic_writes(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
     let pairs = program_pairs(case.history, |operation| !operation.is_read_only());
-    for_some_weak_reads_from(case, budget, |reads_from, budget| each_read(case, &pairs, reads_from, budget))
+    for_some_weak_reads_from(case, budget, &|reads_from, budget| each_read(case, &pairs, reads_from, budget))
 }
 
 pub(crate) fn writes_follow_reads(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
@@ -85,7 +85,7 @@ pub(crate) fn writes_follow_reads(case: Case<'_>, budget: &mut Budget<'_>) -> Ve
             pairs.extend(earlier.map(|read| (reading(read), index)));
         }
     }
-    for_some_weak_reads_from(case, budget, |reads_from, budget| {
+    for_some_weak_reads_from(case, budget, &|reads_from, budget| {
         let reader_pairs = reads_from.iter().map(|(writer, reader)| (*writer, reading(*reader)));
         let pairs: Vec<Pair> = pairs.iter().copied().chain(reader_pairs).collect();
         each_read(case, &pairs, reads_from, budget)

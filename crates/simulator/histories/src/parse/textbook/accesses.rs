@@ -87,11 +87,9 @@ fn check_names(
 ) -> Result<(), ParseError> {
     let mut used = Vec::new();
     for (step, operands) in steps.iter().zip(operands) {
-        used.extend(operands.iter().map(|operand| Name {
-            step,
-            text: operand.item,
-            has_value: operand.value.is_some(),
-        }));
+        for operand in operands {
+            used.push(Name { step, text: operand.item, has_value: operand.value.is_some() });
+        }
     }
     names::refuse_primes(&used)?;
     if !has_versions {

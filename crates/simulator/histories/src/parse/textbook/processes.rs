@@ -66,9 +66,8 @@ fn refuse_touching_bars(operations: &[Operation<'_>]) -> Result<(), ParseError> 
     let intervals = || operations.iter().filter(|operation| operation.has_bars()).map(|operation| &operation.place);
     for later in intervals() {
         if let Some(earlier) = intervals().find(|earlier| earlier.last == later.first) {
-            return Err(later
-                .step
-                .error_with(later.step.message("textbook.touching").with("other", earlier.step.text)));
+            let message = later.step.message("textbook.touching").with("other", earlier.step.text);
+            return Err(later.step.error_with(message));
         }
     }
     Ok(())

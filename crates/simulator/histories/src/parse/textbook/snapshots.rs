@@ -43,11 +43,8 @@ pub(super) fn violation(events: &[Event<'_>], lifetimes: &Lifetimes<'_>) -> Opti
 
 /// Returns a note about two concurrent transactions that write the same item, which "first committer wins" forbids.
 fn overlapping_writers(events: &[Event<'_>], lifetimes: &Lifetimes<'_>) -> Option<Message> {
-    let writes: Vec<_> = events
-        .iter()
-        .filter(|event| event.step.action == Action::Write)
-        .filter_map(|write| Some((write, lifetimes.get(write.step.number)?)))
-        .collect();
+    let writes = events.iter().filter(|event| event.step.action == Action::Write);
+    let writes: Vec<_> = writes.filter_map(|write| Some((write, lifetimes.get(write.step.number)?))).collect();
     for (index, (later, lifetime)) in writes.iter().enumerate() {
         let is_concurrent =
             |other: &Range<usize>| other != *lifetime && other.start < lifetime.end && lifetime.start < other.end;

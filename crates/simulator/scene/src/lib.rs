@@ -61,7 +61,7 @@ pub use metric::Metric;
 pub use placement::{KeyRing, KeyRingGeometry, Placement};
 pub use rect::{Rect, length};
 pub use route::Route;
-pub use text::{Arg, IntoArg, Text, Tone};
+pub use text::{Arg, IntoArg, Text, Tone, Translate};
 pub use views::{
     Band, Board, BranchLine, Check, CheckState, Expectation, FeedLine, Inspection, LogKind, MarkKind, Matrix,
     MatrixRow, Severity, Subject, TimelineMark, TimelineView,

@@ -1,7 +1,7 @@
 //! [`Step`]: what the current step of a walkthrough is about.
 
 use crate::graphics::mentions;
-use crate::{Arg, Flight, Text};
+use crate::{Arg, Flight, Text, Translate};
 
 /// A step of a walkthrough. The default value stands for no step.
 ///
@@ -32,7 +32,7 @@ impl Step {
     pub(crate) const NODES: &str = "nodes";
 
     /// Creates the step whose caption is `text`. In the declaration, `%name` stands for the text's argument `name`.
-    pub fn of(text: &Text, translate: &dyn Fn(&Text) -> String) -> Self {
+    pub fn of(text: &Text, translate: Translate<'_>) -> Self {
         let mut step = Self::narrated(&translate(text));
         let Some(Arg::Plain(words)) = text.arg(Self::DECLARATION) else { return step };
         let [focus, show] = Self::KEYWORDS;

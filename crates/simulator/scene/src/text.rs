@@ -14,6 +14,9 @@ pub struct Text {
     pub args: Vec<(&'static str, Arg)>,
 }
 
+/// A function that writes a [`Text`] in the reader's language.
+pub type Translate<'a> = &'a dyn Fn(&Text) -> String;
+
 /// The value of a placeholder in a [`Text`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Arg {

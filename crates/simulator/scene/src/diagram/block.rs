@@ -1,7 +1,7 @@
 //! [`Block`]: an element together with the space that it reserves.
 
 use super::canvas::{CHARACTER, Canvas, ROW};
-use super::containers::{Column, Either, MessageRoom, Row};
+use super::containers::{Choice, Column, Condition, MessageRoom, Row};
 use super::processes::{Cluster, Processes};
 use super::sizing::Sizing;
 use crate::Rect;
@@ -117,7 +117,7 @@ impl Block {
 
     /// Uses `wide` if it fits without wrapping, and otherwise `narrow`. Both must place the same processes.
     pub fn either(wide: impl Into<Self>, narrow: impl Into<Self>) -> Self {
-        Self::new(Either { wide: wide.into(), narrow: narrow.into() })
+        Self::new(Choice { usual: wide.into(), fallback: narrow.into(), condition: Condition::Narrow })
     }
 
     /// Places all nodes as the scene arranges them: on a ring, or in a row per role.

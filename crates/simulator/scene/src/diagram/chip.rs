@@ -6,7 +6,7 @@ use super::sizing::Sizing;
 use crate::graphics::scale::{font_size, height, line, opacity, radius, space, symbol};
 use crate::graphics::{Align, Font, Ink, Item, Shape, Target};
 use crate::layout::Point;
-use crate::{Cell, Rect, Text, Tone, text};
+use crate::{Rect, Text, Tone, text};
 
 /// The space between a chip's text and its border.
 const INSET: f64 = space::S + 1.0;
@@ -62,12 +62,6 @@ impl Chip {
     /// Creates an outlined chip of data that has no translation.
     pub fn plain(data: impl core::fmt::Display) -> Self {
         Self::new(Text::plain(data.to_string()))
-    }
-
-    /// Creates a chip that looks like a cell on a card: solid if committed, and otherwise dashed.
-    pub fn from_cell(cell: &Cell) -> Self {
-        let chip = Self::plain(&cell.label).tone(cell.tone).title(cell.title.clone());
-        if cell.committed { chip.solid() } else { chip.dashed() }
     }
 
     /// Sets the tone.

@@ -295,7 +295,7 @@ impl Conflict {
                     let width = FACT_WIDTH_MAX.min(rect.width / 5.0 + SIGN_WIDTH);
                     let middle = rect.inset(width + 2.0 * SIGN_WIDTH, 0.0);
                     self.facts[0].paint(canvas, "conflict/0", rect.left_part(width), lines);
-                    self.paint_rule(canvas, middle);
+                    self.rule.iter().for_each(|rule| rule.note.paint_as_rule(canvas, middle));
                     self.facts[1].paint(canvas, "conflict/1", rect.with_left(rect.right() - width), lines);
                     for x in [middle.left() - SIGN_WIDTH, middle.right() + SIGN_WIDTH] {
                         let centre = Point { x, ..rect.centre };
@@ -314,12 +314,5 @@ impl Conflict {
         }
         canvas.add(Layer::Above, item);
         canvas.cover(area.with_bottom(area.bottom() - space::M));
-    }
-
-    fn paint_rule(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        if let Some(SkippedRule { note, .. }) = &self.rule {
-            canvas.describe(note.describe(canvas.translator()));
-            canvas.add(Layer::Above, note.item("rule", rect, canvas.translator()));
-        }
     }
 }

@@ -45,7 +45,7 @@ impl Block {
     /// its collapsible blocks have been hidden. Both forms must place the same processes.
     #[must_use]
     pub fn or_abridged(self, short: impl Into<Self>) -> Self {
-        Self::new(Abridgeable { full: self, short: short.into(), is_slim: false })
+        Self::new(Choice { usual: self, fallback: short.into(), condition: Condition::Abridged })
     }
 
     /// Gives the block a slim form, which is used when cards have only one line. That is the last resort before
@@ -53,7 +53,7 @@ impl Block {
     /// processes.
     #[must_use]
     pub fn or_slim(self, slim: impl Into<Self>) -> Self {
-        Self::new(Abridgeable { full: self, short: slim.into(), is_slim: true })
+        Self::new(Choice { usual: self, fallback: slim.into(), condition: Condition::Slim })
     }
 
     /// Gives the block two heights, in lines of text. `lines` is the normal height, and `least` is the height of the
@@ -229,81 +229,57 @@ impl Element for MessageRoom {
     }
 }
 
-/// Two arrangements of the same content.
+/// Two forms of the same content.
 #[derive(Debug, PartialEq)]
-pub(super) struct Either {
-    pub(super) wide: Block,
-    pub(super) narrow: Block,
+pub(super) struct Choice {
+    pub(super) usual: Block,
+    pub(super) fallback: Block,
+    pub(super) condition: Condition,
 }
 
-impl Either {
-    fn fits_wide(&self, sizing: &Sizing<'_>, width: f64) -> bool {
-        self.wide.preferred_width(sizing) <= width + WIDTH_TOLERANCE
-    }
+/// When a [`Choice`] takes its fallback.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Condition {
+    /// The usual form would wrap.
+    Narrow,
+    Abridged,
+    Slim,
 }
 
-impl Element for Either {
-    fn width(&self, sizing: &Sizing<'_>) -> f64 {
-        self.wide.preferred_width(sizing)
-    }
-
-    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
-        let chosen = if self.fits_wide(sizing, width) { &self.wide } else { &self.narrow };
-        chosen.least_height(sizing, width)
-    }
-
-    fn is_flexible(&self) -> bool {
-        self.wide.is_flexible() || self.narrow.is_flexible()
-    }
-
-    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
-        self.wide.list_processes(sizing, placed);
-    }
-
-    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        if self.fits_wide(&canvas.sizing, rect.width) {
-            self.wide.paint(canvas, rect);
-        } else {
-            canvas.is_narrow = true;
-            self.narrow.paint(canvas, rect);
+impl Choice {
+    /// An infinite `width` stands for any width, and saves measuring the usual form.
+    fn falls_back(&self, sizing: &Sizing<'_>, width: f64) -> bool {
+        match self.condition {
+            Condition::Narrow => width.is_finite() && self.usual.preferred_width(sizing) > width + WIDTH_TOLERANCE,
+            Condition::Abridged => sizing.is_abridged,
+            Condition::Slim => sizing.is_slim,
         }
     }
-}
 
-/// A block and its shorter form.
-#[derive(Debug, PartialEq)]
-struct Abridgeable {
-    full: Block,
-    short: Block,
-    /// Whether `short` is used when the diagram is slim, rather than when the diagram is abridged.
-    is_slim: bool,
-}
-
-impl Abridgeable {
-    fn chosen(&self, sizing: &Sizing<'_>) -> &Block {
-        let is_short = if self.is_slim { sizing.is_slim } else { sizing.is_abridged };
-        if is_short { &self.short } else { &self.full }
+    fn chosen(&self, sizing: &Sizing<'_>, width: f64) -> &Block {
+        if self.falls_back(sizing, width) { &self.fallback } else { &self.usual }
     }
 }
 
-impl Element for Abridgeable {
+impl Element for Choice {
     fn width(&self, sizing: &Sizing<'_>) -> f64 {
-        self.chosen(sizing).preferred_width(sizing)
+        self.chosen(sizing, f64::INFINITY).preferred_width(sizing)
     }
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
-        self.chosen(sizing).least_height(sizing, width)
+        self.chosen(sizing, width).least_height(sizing, width)
     }
 
     fn is_flexible(&self) -> bool {
-        self.full.is_flexible()
+        self.usual.is_flexible() || (self.condition == Condition::Narrow && self.fallback.is_flexible())
     }
 
     fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
-        self.chosen(sizing).list_processes(sizing, placed);
+        self.chosen(sizing, f64::INFINITY).list_processes(sizing, placed);
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        self.chosen(&canvas.sizing).paint(canvas, rect);
+        canvas.is_narrow |= self.condition == Condition::Narrow && self.falls_back(&canvas.sizing, rect.width);
+        self.chosen(&canvas.sizing, rect.width).paint(canvas, rect);
     }
 }

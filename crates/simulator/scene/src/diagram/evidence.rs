@@ -28,7 +28,8 @@ pub(super) fn paint(canvas: &mut Canvas<'_>, alert: &Alert) {
         let thickness = if *tone == Tone::Bad { line::HEAVY } else { line::THICK };
         let bounds = rect.expanded(line::HEAVY).clipped(canvas.view().expanded(-thickness / 2.0));
         let outline = Shape::rounded(bounds, radius::CARD).stroked(Ink::Tone(*tone), thickness);
-        canvas.add_above(Item::new(&format!("violation/{index}"), bounds).with(outline));
+        // Labels need not avoid an outline, so it does not go through `Canvas::add`.
+        canvas.items.push((Layer::Above, Item::new(&format!("violation/{index}"), bounds).with(outline)));
     }
     // After the instant of the violation, the same places may show other values.
     if !canvas.routing.is_at_violation || !alert.is_numbered || !alert.shown.is_empty() {
@@ -72,7 +73,7 @@ fn number_place(canvas: &Canvas<'_>, place: Rect) -> Option<Point> {
         on_top.chain(around.corners()).chain([around.left_middle(), around.right_middle()])
     });
     let digit = |centre| Rect { centre, width: NUMBER_RADIUS, height: Font::BOLD.size };
-    points.map(|point| inside.nearest(point)).find(|point| digit(*point).is_clear_of(canvas.covered(), 0.0))
+    points.map(|point| inside.nearest(point)).find(|point| digit(*point).is_clear_of(&canvas.drawing.covered, 0.0))
 }
 
 /// Returns the box of an anchor. A text that does not fit into its element may be drawn as a label beside the element.

@@ -100,13 +100,12 @@ impl Frame {
     /// Returns the width of the card at the frame's head, or 0 if the frame has a title instead.
     fn head_width(&self, sizing: &Sizing<'_>) -> f64 {
         let Head::Card(id) = self.head else { return 0.0 };
-        let (width, _) = sizing.size_of(id);
-        width
+        sizing.size_of(id).width
     }
 
     fn head_height(&self, sizing: &Sizing<'_>) -> f64 {
         let Head::Card(id) = self.head else { return TITLE_HEIGHT };
-        let (_, height) = sizing.size_of(id);
+        let height = sizing.size_of(id).height;
         if self.headline.is_some() { height.max(HEADLINE_HEIGHT) } else { height }
     }
 }

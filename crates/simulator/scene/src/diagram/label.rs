@@ -64,12 +64,12 @@ impl Label {
         Self { font, ..self }
     }
 
-    /// Draws the text at the top of `rect`, or in its middle if `is_centred`.
-    pub(crate) fn write(&self, canvas: &mut Canvas<'_>, key: &str, rect: Rect, is_centred: bool) {
+    /// Draws the text in the middle of `rect`.
+    pub(crate) fn write(&self, canvas: &mut Canvas<'_>, key: &str, rect: Rect) {
         if canvas.sizing.verdicts == Verdicts::Hidden
             && let Some(label) = &self.during_question
         {
-            return label.write(canvas, key, rect, is_centred);
+            return label.write(canvas, key, rect);
         }
         let text = canvas.translate(&self.text);
         let mut lines = self.font.wrap(&text, rect.width);
@@ -77,9 +77,9 @@ impl Label {
         if lines.len() > lines_max || lines.iter().any(|line| self.font.width(line) > rect.width) {
             if self.font != Font::REGULAR {
                 let font = if self.font == Font::LARGE { Font::HEADING } else { Font::REGULAR };
-                return self.clone().with_font(font).write(canvas, key, rect, is_centred);
+                return self.clone().with_font(font).write(canvas, key, rect);
             } else if let Some(text) = self.shorter.clone() {
-                return Self { text, shorter: None, ..self.clone() }.write(canvas, key, rect, is_centred);
+                return Self { text, shorter: None, ..self.clone() }.write(canvas, key, rect);
             }
         }
         if lines.len() > lines_max {
@@ -87,7 +87,7 @@ impl Label {
             lines.push(canvas.fitted(&overflow, self.font, rect.width));
         }
         let height = as_length(lines.len()) * self.font.line_height();
-        let top = if is_centred { rect.centre.y - height / 2.0 } else { rect.top() };
+        let top = rect.centre.y - height / 2.0;
         let mut item = Item::new(key, rect);
         let is_truncated = lines.last().is_some_and(|line| line.ends_with('…'));
         item.title = is_truncated.then(|| text.clone());
@@ -118,7 +118,7 @@ impl Element for Label {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        self.write(canvas, self.key.as_deref().unwrap_or("label"), rect, true);
+        self.write(canvas, self.key.as_deref().unwrap_or("label"), rect);
     }
 }
 

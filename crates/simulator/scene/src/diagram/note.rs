@@ -6,7 +6,7 @@ use super::sizing::Sizing;
 use crate::graphics::scale::{breakpoint, font_size, height, line, radius, space};
 use crate::graphics::{Font, Ink, Item, Shape, as_length, floor_count};
 use crate::layout::Point;
-use crate::{Rect, Text, Tone};
+use crate::{Rect, Text, Tone, Translate};
 
 /// The space between a note's text and its border.
 const PADDING: Point = Point { x: space::XXL, y: space::M };
@@ -47,7 +47,7 @@ impl Note {
         as_length(lines) * Font::sized(font_size::BODY).line_height() + 2.0 * PADDING.y
     }
 
-    fn lines(&self, size: f64, width: f64, translate: &dyn Fn(&Text) -> String) -> Vec<Line> {
+    fn lines(&self, size: f64, width: f64, translate: Translate<'_>) -> Vec<Line> {
         let heading = self.heading.iter().map(|text| (text, Font::bold(size), Ink::of_text(self.tone)));
         let parts = heading.chain(self.text.iter().map(|text| (text, Font::sized(size), Ink::Text)));
         let wrap = |(text, font, ink): (&Text, Font, Ink)| {
@@ -56,25 +56,20 @@ impl Note {
         parts.flat_map(wrap).collect()
     }
 
-    /// Returns the least box that holds the note in a width, centred on the origin.
-    pub(super) fn size(&self, width_max: f64, translate: &dyn Fn(&Text) -> String) -> Rect {
-        self.size_in_font(font_size::BODY, width_max, translate)
-    }
-
-    /// Does the same for a font size.
-    pub(super) fn size_in_font(&self, size: f64, width_max: f64, translate: &dyn Fn(&Text) -> String) -> Rect {
+    /// Returns the least box that holds the note in a font size and a width, centred on the origin.
+    pub(super) fn size(&self, size: f64, width_max: f64, translate: Translate<'_>) -> Rect {
         let lines = self.lines(size, width_max, translate);
         let width = lines.iter().map(|(line, font, _)| font.width(line)).fold(0.0, f64::max) + 2.0 * PADDING.x + 1.0;
         let height = as_length(lines.len()) * Font::sized(size).line_height() + 2.0 * PADDING.y;
         Rect { width, height, ..Rect::default() }
     }
 
-    pub(super) fn describe(&self, translate: &dyn Fn(&Text) -> String) -> String {
+    pub(super) fn describe(&self, translate: Translate<'_>) -> String {
         self.heading.iter().chain(&self.text).map(translate).collect::<Vec<_>>().join(" ")
     }
 
     /// Draws the note in the largest font that fits. What does not fit in the smallest is left to the tooltip.
-    pub(super) fn item(&self, key: &str, rect: Rect, translate: &dyn Fn(&Text) -> String) -> Item {
+    pub(super) fn item(&self, key: &str, rect: Rect, translate: Translate<'_>) -> Item {
         let lines_max = |size| floor_count((rect.height - 2.0 * PADDING.y + 0.5) / Font::sized(size).line_height());
         let fits = |size: &f64| self.lines(*size, rect.width, translate).len() <= lines_max(*size);
         let size = font_size::up_to(font_size::NAME).find(fits);
@@ -96,6 +91,12 @@ impl Note {
         }
         item
     }
+
+    /// Draws the note as a violation's rule, which fills `rect`.
+    pub(super) fn paint_as_rule(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        canvas.describe(self.describe(canvas.translator()));
+        canvas.add(Layer::Above, self.item("rule", rect, canvas.translator()));
+    }
 }
 
 impl Element for Note {
@@ -108,11 +109,9 @@ impl Element for Note {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let width =
-            self.size(rect.width - 2.0 * NUMBER_RADIUS, canvas.translator()).width * font_size::NAME / font_size::BODY;
-        let rect = Rect { width: width.min(rect.width - 2.0 * NUMBER_RADIUS), ..rect };
-        canvas.describe(self.describe(canvas.translator()));
-        canvas.add(Layer::Above, self.item("rule", rect, canvas.translator()));
+        let room = rect.width - 2.0 * NUMBER_RADIUS;
+        let width = self.size(font_size::BODY, room, canvas.translator()).width * font_size::NAME / font_size::BODY;
+        self.paint_as_rule(canvas, Rect { width: width.min(room), ..rect });
     }
 }
 

@@ -42,13 +42,7 @@ struct Cells {
 
 /// Returns cells of the size of the largest of these processes, divided evenly among rows of `row_width`.
 fn cells(ids: &[ProcessId], sizing: &Sizing<'_>, row_width: f64) -> Cells {
-    let mut width: f64 = 0.0;
-    let mut height: f64 = 0.0;
-    for id in ids {
-        let (process_width, process_height) = sizing.size_of(*id);
-        width = width.max(process_width);
-        height = height.max(process_height);
-    }
+    let Rect { width, height, .. } = ids.iter().map(|id| sizing.size_of(*id)).fold(Rect::default(), Rect::union);
     let rows = ids.len().div_ceil(floor_count((row_width + GAP_ACROSS + 0.5) / (width + GAP_ACROSS)).max(1));
     Cells { width, height, columns: ids.len().div_ceil(rows.max(1)).max(1) }
 }
@@ -65,13 +59,12 @@ fn place_in_grid(ids: &[ProcessId], canvas: &mut Canvas<'_>, rect: Rect) {
     let pitch = |space: f64, size: f64, cells: f64| ((space - size) / (cells - 1.0).max(1.0)).min(size + GAP_MAX);
     let across = pitch(rect.width, width, as_length(columns));
     let down = pitch(rect.height, height, rows);
-    let (card_width, _) = sizing.card();
     for (row, ids) in ids.chunks(columns).enumerate() {
         for (column, id) in ids.iter().enumerate() {
             let x = rect.centre.x + from_middle(column, ids.len(), across);
             let centre = Point { x, y: rect.centre.y + (as_length(row) - (rows - 1.0) / 2.0) * down };
-            let (width, height) = sizing.size_of(*id);
-            canvas.place(*id, Rect { centre, width: width.min(rect.width.max(card_width)), height });
+            let Rect { width, height, .. } = sizing.size_of(*id);
+            canvas.place(*id, Rect { centre, width: width.min(rect.width.max(sizing.card().width)), height });
         }
     }
 }
@@ -103,16 +96,14 @@ pub(super) struct Cluster;
 struct Arrangement {
     points: Vec<Point>,
     bounds: Rect,
-    card_width: f64,
-    card_height: f64,
+    card: Rect,
     gap: f64,
 }
 
 impl Arrangement {
     fn new(sizing: &Sizing<'_>) -> Self {
         let points = sizing.scene.positions();
-        let (card_width, card_height) = sizing.card();
-        Self { bounds: Rect::around_points(&points), points, card_width, card_height, gap: sizing.card_gap() }
+        Self { bounds: Rect::around_points(&points), points, card: sizing.card(), gap: sizing.card_gap() }
     }
 
     /// Returns two radii for each pair of cards: the horizontal radius that puts them side by side, and the vertical
@@ -120,8 +111,8 @@ impl Arrangement {
     fn separations(&self, gap_across: f64) -> impl Iterator<Item = (f64, f64)> {
         let radius = |size: f64, distance: f64| size / distance.abs().max(f64::EPSILON);
         let pairs_with_earlier = |(index, later)| self.points[..index].iter().map(move |earlier| (earlier, later));
-        let width = self.card_width + gap_across;
-        let height = self.card_height + self.gap;
+        let width = self.card.width + gap_across;
+        let height = self.card.height + self.gap;
         let pairs = self.points.iter().enumerate().flat_map(pairs_with_earlier);
         pairs.map(move |(one, other): (&Point, &Point)| {
             (radius(width, one.x - other.x), radius(height, one.y - other.y))
@@ -129,7 +120,7 @@ impl Arrangement {
     }
 
     fn radius_x(&self, width: f64) -> f64 {
-        (width - self.card_width).max(0.0) / self.bounds.width.max(f64::EPSILON)
+        (width - self.card.width).max(0.0) / self.bounds.width.max(f64::EPSILON)
     }
 
     /// Returns the least vertical radius at a width, or `None` if the arrangement would be unrecognisably tall.
@@ -145,7 +136,7 @@ impl Element for Cluster {
     fn width(&self, sizing: &Sizing<'_>) -> f64 {
         let arrangement = Arrangement::new(sizing);
         let radius_x = arrangement.separations(arrangement.gap).map(|(x, y)| x.min(y * STRETCH)).fold(0.0, f64::max);
-        arrangement.card_width + radius_x * arrangement.bounds.width
+        arrangement.card.width + radius_x * arrangement.bounds.width
     }
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
@@ -156,7 +147,7 @@ impl Element for Cluster {
         let has_small_cards = sizing.variant == Variant::Heading || sizing.is_slim;
         let room = if has_small_cards { sizing.message_room.min(MESSAGE_ROOM) } else { 0.0 };
         room + match arrangement.radius_y(capped) {
-            Some(radius_y) => arrangement.card_height + radius_y * arrangement.bounds.height,
+            Some(radius_y) => arrangement.card.height + radius_y * arrangement.bounds.height,
             None => grid_height(&sizing.scene.node_ids().collect::<Vec<_>>(), sizing, width),
         }
     }
@@ -173,16 +164,16 @@ impl Element for Cluster {
         let ids: Vec<ProcessId> = canvas.sizing.scene.node_ids().collect();
         let arrangement = Arrangement::new(&canvas.sizing);
         let Some(least_y) = arrangement.radius_y(rect.width) else { return place_in_grid(&ids, canvas, rect) };
-        let Arrangement { bounds, card_height, .. } = arrangement;
+        let Arrangement { bounds, card, .. } = arrangement;
         let widest = arrangement.radius_x(rect.width);
         // With no card at its lowest point, a ring reaches further down than the cards do.
         let has_ring = canvas.sizing.scene.is_ring() && ids.len() > 2;
-        let tallest_ring = if has_ring { (rect.height - card_height / 2.0) / 2.0 } else { f64::INFINITY };
-        let tallest = tallest_ring.min((rect.height - card_height).max(0.0) / bounds.height.max(f64::EPSILON));
+        let tallest_ring = if has_ring { (rect.height - card.height / 2.0) / 2.0 } else { f64::INFINITY };
+        let tallest = tallest_ring.min((rect.height - card.height).max(0.0) / bounds.height.max(f64::EPSILON));
         let radius_y = tallest.min(widest * STRETCH).max(least_y);
         let needed_x = arrangement.separations(arrangement.gap).filter(|(_, y)| *y > radius_y + 0.5).map(|(x, _)| x);
         let radius_x = widest.min(needed_x.fold(radius_y * STRETCH_MAX, f64::max));
-        let overhang = if has_ring { ((1.0 - bounds.bottom()) * radius_y - card_height / 2.0).max(0.0) } else { 0.0 };
+        let overhang = if has_ring { ((1.0 - bounds.bottom()) * radius_y - card.height / 2.0).max(0.0) } else { 0.0 };
         let centre = Point {
             x: rect.centre.x - bounds.centre.x * radius_x,
             y: rect.centre.y - bounds.centre.y * radius_y - overhang / 2.0,

@@ -95,11 +95,6 @@ pub struct Role {
 }
 
 impl Role {
-    /// Creates the role that the element with `key` shows.
-    pub fn new(process: ProcessId, key: impl Into<String>) -> Self {
-        Self { process, key: key.into(), sends: &[], receives: &[] }
-    }
-
     /// Sets the names of the messages that the role sends.
     #[must_use]
     pub fn sending(self, sends: &'static [&'static str]) -> Self {

@@ -253,8 +253,7 @@ impl Column {
     /// Draws the column's heading: the client, and the name and the status of its transaction.
     fn paint(&self, canvas: &mut Canvas<'_>, heading: Rect) {
         let client = Rect { height: height::CHIP + space::XXS, ..heading.left_part(CLIENT_WIDTH) };
-        canvas.place(self.client, client);
-        canvas.set_outline(self.client, heading);
+        canvas.place_framed(self.client, client, heading, None);
         canvas.set_port_side(super::routing::UP);
         let font = Font::bold(font_size::NAME);
         let mut item = Item::new(&format!("column/{}", self.client.0), heading);
@@ -412,10 +411,8 @@ impl Element for Schedule {
             column.paint(canvas, heading);
             if self.has_prompts {
                 let top = rect.bottom() - PROMPT_HEIGHT - INSET;
-                canvas.reserve_input(
-                    column.client,
-                    Rect::from_top_left(heading.left(), top, heading.width, PROMPT_HEIGHT),
-                );
+                let prompt = Rect::from_top_left(heading.left(), top, heading.width, PROMPT_HEIGHT);
+                canvas.reserve_input(column.client, prompt);
             }
         }
         canvas.add(Layer::Frames, sheet);

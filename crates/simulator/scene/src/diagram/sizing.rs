@@ -1,9 +1,9 @@
 //! [`Sizing`]: the choices that decide how large a diagram's elements are.
 
-use crate::Scene;
 use crate::diagram::{Arrangement, CardDetail, Priority};
 use crate::graphics::Variant;
 use crate::graphics::scale::{client, space};
+use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;
 
 /// The height that a room for messages keeps beyond its least until everything else has collapsed.
@@ -49,11 +49,10 @@ pub(crate) enum Verdicts {
 impl<'a> Sizing<'a> {
     /// Creates a sizing that shows everything, with regular margins.
     pub(crate) fn new(scene: &'a Scene, variant: Variant, zoom: f64) -> Self {
-        let (card_width, _) = variant.card_size();
         Self {
             scene,
             variant,
-            card_width,
+            card_width: variant.metrics().width,
             zoom,
             is_tight: false,
             shown: Priority::Legend,
@@ -68,8 +67,7 @@ impl<'a> Sizing<'a> {
     /// Returns the sizing with the smallest cards and the slim forms.
     pub(crate) fn slim(self, detail: CardDetail) -> Self {
         let keeps_badge = detail == CardDetail::Full && self.scene.cards.len() <= BADGES_MAX;
-        let (name_card_width, _) = Variant::Name.card_size();
-        let card_width = if keeps_badge { BADGE_CARD_WIDTH } else { name_card_width };
+        let card_width = if keeps_badge { BADGE_CARD_WIDTH } else { Variant::Name.metrics().width };
         Self { variant: Variant::Name, card_width, zoom: 1.0, is_tight: true, is_slim: true, ..self }
     }
 
@@ -83,18 +81,21 @@ impl<'a> Sizing<'a> {
         if self.is_abridged { abridged } else { regular }
     }
 
-    /// Returns the width and the height of a card, in the diagram's units.
-    pub(crate) fn card(&self) -> (f64, f64) {
-        let (_, height) = self.variant.card_size();
-        (self.card_width / self.zoom, height / self.zoom)
+    /// Returns the box of a card around the origin, in the diagram's units.
+    pub(crate) fn card(&self) -> Rect {
+        Rect {
+            width: self.card_width / self.zoom,
+            height: self.variant.metrics().height / self.zoom,
+            ..Rect::default()
+        }
     }
 
     pub(crate) fn card_gap(&self) -> f64 {
         if self.is_slim && self.is_abridged { SLIM_GAP } else { self.variant.gap() / self.zoom }
     }
 
-    /// Returns the size of a node or a client.
-    pub(crate) fn size_of(&self, id: ProcessId) -> (f64, f64) {
+    /// Returns the box of a node or a client around the origin.
+    pub(crate) fn size_of(&self, id: ProcessId) -> Rect {
         if self.scene.clients.iter().all(|client| client.id != id) {
             return self.card();
         }
@@ -103,6 +104,6 @@ impl<'a> Sizing<'a> {
         let is_crowded = self.is_slim && self.is_abridged && self.scene.clients.len() > 2;
         let width = if is_crowded { client::WIDTH_MIN } else { width };
         let height = if self.shown > Priority::Legend { client::HEIGHT } else { height };
-        (width / self.zoom, height / self.zoom)
+        Rect { width: width / self.zoom, height: height / self.zoom, ..Rect::default() }
     }
 }

@@ -1,7 +1,7 @@
 //! Divides the view's space between the clients and the cards, and arranges cards in rows or a grid.
 
 use crate::graphics::scale::space;
-use crate::graphics::variant::CLIENT_SIZE_MIN;
+use crate::graphics::variant::{CLIENT_SIZE_MIN, Metrics};
 use crate::graphics::{Variant, as_length, floor_count};
 use crate::layout::Point;
 use crate::{Rect, Scene};
@@ -24,8 +24,7 @@ pub(super) fn rows(scene: &Scene, variant: Variant, area: &Area) -> Vec<u16> {
         return Vec::new();
     }
     // Prefer smaller cards to wrapping, and never wrap a topology with links, so that neighbours stay adjacent.
-    let (width, _) = variant.card_size();
-    let gap = variant.gap();
+    let Metrics { width, gap, .. } = variant.metrics();
     let cards_per_line_max = match variant {
         _ if !scene.links.is_empty() => usize::MAX,
         Variant::Mini | Variant::Tiny => floor_count((area.right - area.left + gap) / (width + gap)).max(1),
@@ -43,18 +42,16 @@ pub(super) fn rows(scene: &Scene, variant: Variant, area: &Area) -> Vec<u16> {
 /// Returns the width of a [`Variant::Mini`] card. In rows, cards grow into the spare space so that roles are legible.
 pub(super) fn mini_width(rows: &[u16], area: &Area) -> f64 {
     let (default_width, _) = Variant::Mini.card_size();
-    let (width_max, _) = Variant::Compact.card_size();
     let Some(longest) = rows.iter().copied().max().map(f64::from) else { return default_width };
     let room = area.right - area.left - Variant::Compact.gap() * (longest - 1.0);
-    (room / longest).clamp(default_width, width_max)
+    (room / longest).clamp(default_width, Variant::Compact.metrics().width)
 }
 
 /// Returns the width of a [`Variant::Tiny`] card. In a topology with links, the cards of a row share its width.
 pub(super) fn tiny_width(scene: &Scene, rows: &[u16], area: &Area) -> f64 {
-    let (default_width, _) = Variant::Tiny.card_size();
     let longest = if scene.links.is_empty() { 1.0 } else { rows.iter().copied().max().map_or(1.0, f64::from) };
     let room = area.right - area.left - GRID_GAP.x * (longest - 1.0);
-    (room / longest).clamp(NAMED_WIDTH_MIN, default_width)
+    (room / longest).clamp(NAMED_WIDTH_MIN, Variant::Tiny.metrics().width)
 }
 
 /// The remaining free area of the view.
@@ -79,8 +76,7 @@ pub(super) fn clients(scene: &Scene, variant: Variant, beside: bool, area: &mut 
     let space_y = area.bottom - area.top;
     // Rows of nodes take priority.
     let longest = scene.rows.iter().copied().max().map_or(0.0, f64::from);
-    let (card_width, _) = variant.card_size();
-    let nodes_width = if scene.is_ring() { 0.0 } else { longest * (card_width + variant.gap()) };
+    let nodes_width = if scene.is_ring() { 0.0 } else { longest * (variant.metrics().width + variant.gap()) };
     let as_column = beside && space_x - width - 2.0 * MARGIN >= nodes_width;
     let (width_min, height_min) = CLIENT_SIZE_MIN;
     // A line is one row or column of clients. These lengths are measured along it.

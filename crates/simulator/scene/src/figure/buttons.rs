@@ -39,7 +39,7 @@ impl Figure {
         for group in groups {
             let (width, height) = group.size;
             let at = |centre| Rect { centre, width, height };
-            let avoids = |rect: Rect, others: &[Rect]| others.iter().all(|other| other.gap(rect) >= GAP);
+            let avoids = |rect: Rect, others: &[Rect]| rect.is_clear_of(others, GAP);
             let is_unused =
                 |rect: &Rect| view.encloses(*rect) && placed.iter().flatten().all(|other| other.gap(*rect) >= GAP);
             let is_free = |rect: &Rect| is_unused(rect) && avoids(*rect, &cards);
@@ -64,7 +64,7 @@ impl Figure {
         let end = |id: ProcessId, progress: f64| {
             let outline = self.layout.outline(id)?;
             let on_route = track.map(|track| track.position(progress)).filter(|point| outline.distance(*point) > GRID);
-            Some(on_route.unwrap_or_else(|| edge_toward(outline, place.centre)))
+            Some(on_route.unwrap_or_else(|| outline.edge_toward(place.centre)))
         };
         [end(*from, 0.0), to.and_then(|to| end(to, 1.0))]
     }
@@ -88,13 +88,6 @@ impl Figure {
         // A card's own buttons open above it.
         [(x + aside, y), (x, y + apart), (x - aside, y), (x, y - apart)].map(|(x, y)| Point { x, y }).to_vec()
     }
-}
-
-/// Returns the point at which the line from a box's centre to a point leaves the box.
-fn edge_toward(rect: Rect, point: Point) -> Point {
-    let (x, y) = (point.x - rect.centre.x, point.y - rect.centre.y);
-    let part = (rect.width / 2.0 / x.abs()).min(rect.height / 2.0 / y.abs()).min(1.0);
-    Point { x: rect.centre.x + x * part, y: rect.centre.y + y * part }
 }
 
 /// Iterates over the points of a grid around `centre`, in squares that grow up to the distance `reach`.

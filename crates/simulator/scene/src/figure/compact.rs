@@ -9,7 +9,7 @@ use crate::graphics::scale::{client, space};
 use crate::graphics::variant::CLIENT;
 use crate::graphics::{Variant, as_length, floor_count};
 use crate::layout::{self, Point};
-use crate::{Rect, Scene, Text};
+use crate::{Rect, Scene, Translate};
 use consistory_kernel::ProcessId;
 
 /// The margin at the edges of the view, and the least gap between two boxes.
@@ -37,7 +37,7 @@ impl Figure {
         diagram: Option<&Diagram>,
         viewport: Viewport,
         caption: &str,
-        translate: &dyn Fn(&Text) -> String,
+        translate: Translate<'_>,
     ) -> Self {
         Self::compact_at_step(scene, diagram, viewport, &Step::narrated(caption), translate)
     }
@@ -48,7 +48,7 @@ impl Figure {
         diagram: Option<&Diagram>,
         viewport: Viewport,
         step: &Step,
-        translate: &dyn Fn(&Text) -> String,
+        translate: Translate<'_>,
     ) -> Self {
         let Viewport { width, height, scale, .. } = viewport;
         let viewport = viewport.shared();
@@ -94,12 +94,10 @@ fn small_cards(scene: &Scene, width: f64, height: f64) -> Option<Layout> {
     let area = Rect::from_top_left(0.0, 0.0, width, bottom).expanded(-GAP);
     let arrangements = arrangements(scene);
     for (variant, sizes) in CARDS {
-        let (_, card_height) = variant.card_size();
         for (index, points) in arrangements.iter().enumerate() {
             let is_ring = index == 0 && scene.is_ring();
-            let fitting = sizes
-                .iter()
-                .find_map(|&(card_width, gap)| spread(points, is_ring, area, (card_width, card_height), gap));
+            let card = |width| Rect { width, height: variant.metrics().height, ..Rect::default() };
+            let fitting = sizes.iter().find_map(|&(width, gap)| spread(points, is_ring, area, card(width), gap));
             if let Some((ring, boxes)) = fitting {
                 let cards = scene.node_ids().zip(boxes).collect();
                 return Some(Layout::from_boxes((width, height), variant, (ring, is_ring), cards, clients));
@@ -168,13 +166,8 @@ fn two_columns(count: usize) -> Vec<Point> {
 
 /// Spreads cards over an area. Returns the box of the unit circle and those of the cards, or `None` if two would be
 /// closer than `gap`.
-fn spread(
-    points: &[Point],
-    is_ring: bool,
-    area: Rect,
-    (width, height): (f64, f64),
-    gap: f64,
-) -> Option<(Rect, Vec<Rect>)> {
+fn spread(points: &[Point], is_ring: bool, area: Rect, card: Rect, gap: f64) -> Option<(Rect, Vec<Rect>)> {
+    let Rect { width, height, .. } = card;
     let mut bounds = Rect::around_points(points);
     if is_ring && points.len() > 2 {
         // The ring's line passes below the lowest cards.

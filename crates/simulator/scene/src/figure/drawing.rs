@@ -22,9 +22,9 @@ pub struct Drawing {
     /// The boxes in CSS pixels that are reserved for the editors of nodes.
     pub inputs: Vec<(ProcessId, Rect)>,
     /// Descriptions of what was truncated or left out for lack of room.
-    pub(super) omissions: Vec<String>,
+    pub(crate) omissions: Vec<String>,
     /// What the diagram has decided about the routes of messages.
-    pub(super) routing: Routing,
+    pub(crate) routing: Routing,
 }
 
 impl Drawing {

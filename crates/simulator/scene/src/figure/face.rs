@@ -9,13 +9,13 @@
 
 use super::Drawing;
 use crate::figure::heading::TIMER_ROOM;
-use crate::figure::{BadgePlace, CardContent, CardHeading, StripContent};
+use crate::figure::{BadgePlace, CardHeading};
 use crate::graphics::card_parts::{background, border, cross, fault_tags, fault_tags_start};
 use crate::graphics::scale::{height, line, radius, space, symbol};
-use crate::graphics::variant::Metrics;
+use crate::graphics::variant::{CellMetrics, Metrics};
 use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Variant, as_length};
 use crate::layout::Point;
-use crate::{Card, Cell, Gauge, QuorumProgress, Rect, Status, Text, Tone};
+use crate::{Card, Cell, Gauge, QuorumProgress, Rect, Status, Strip, StripKind, Text, Tone, Translate};
 use consistory_kernel::ProcessId;
 
 /// The distance between two dots of a quorum.
@@ -38,7 +38,7 @@ pub struct Face {
 
 impl Face {
     /// Draws a single card that is not part of a figure. `rect` is in unscaled CSS pixels.
-    pub fn of_card(card: &Card, rect: Rect, variant: Variant, translate: &dyn Fn(&Text) -> String) -> Self {
+    pub fn of_card(card: &Card, rect: Rect, variant: Variant, translate: Translate<'_>) -> Self {
         let scale = 1.0;
         Boxed { card, rect, outline: rect, variant, mark: None }.face(scale, translate)
     }
@@ -61,8 +61,14 @@ pub(super) struct Boxed<'a> {
 }
 
 impl Boxed<'_> {
-    pub(super) fn face(&self, scale: f64, translate: &dyn Fn(&Text) -> String) -> Face {
-        let content = CardContent::new(self.card, self.variant, self.rect.width, translate);
+    pub(super) fn face(&self, scale: f64, translate: Translate<'_>) -> Face {
+        let fields = self.card.fields.iter().filter(|_| self.variant.is_roomy());
+        let fields: Vec<_> = fields.map(|field| [&field.name, &field.value].map(translate)).collect();
+        // A badge that only stands in for the fields would take the role's room.
+        let listed = fields.iter().map(|field| field.join("=")).collect::<Vec<_>>().join(" ");
+        let badge = Some(translate(&self.card.badge)).filter(|badge| *badge != listed).unwrap_or_default();
+        let role = translate(&self.card.shown_role());
+        let heading = CardHeading::fit(self.card, &role, &badge, self.variant, self.rect.width);
         let mut item = Item::at("card", self.rect);
         let outline = self.outline.translated(Point { x: -self.rect.centre.x, y: -self.rect.centre.y });
         // A card in a frame has no background of its own, except for the hatching of a paused node.
@@ -70,13 +76,15 @@ impl Boxed<'_> {
             item.shapes = background(self.card, self.rect.centred(), radius::CARD);
         }
         item.shapes.push(border(self.card, outline, radius::CARD, self.mark));
-        let timer = self.heading(&mut item, &content.heading);
+        let timer = self.heading(&mut item, &heading);
         if self.variant.is_roomy() {
-            self.footer(&mut item, &content);
+            self.footer(&mut item, &fields);
         }
         let mut items = vec![item];
-        if let Some(strip) = &content.strip {
-            items.extend(self.strip(strip, &content.heading, translate));
+        if !matches!(self.variant, Variant::Heading | Variant::Name)
+            && let Some(strip) = &self.card.strip
+        {
+            items.extend(self.strip(strip, &heading, translate));
         }
         if self.variant != Variant::Name
             && let Some(gauge) = &self.card.gauge
@@ -156,7 +164,7 @@ impl Boxed<'_> {
 
     /// Draws the strip: the last cells of the log, preceded by a count such as "+3" if earlier cells are hidden. If the
     /// card has no line of text to spare, the cells are thin stripes.
-    fn strip(&self, strip: &StripContent<'_>, heading: &CardHeading, translate: &dyn Fn(&Text) -> String) -> Vec<Item> {
+    fn strip(&self, strip: &Strip, heading: &CardHeading, translate: Translate<'_>) -> Vec<Item> {
         // The height of a cell with text. It is 0 for a variant of card that only has room for stripes.
         let text_cell_height = self.variant.metrics().cell_height;
         let is_filled_by_heading = self.variant == Variant::Mini && heading.lines() > 2;
@@ -167,19 +175,31 @@ impl Boxed<'_> {
         let margin = ((text_cell_height / 4.0).min(height) - 1.0).max(MARGIN_MIN);
         let space_below = if self.variant.is_roomy() { height::ROW } else { margin };
         let top = self.rect.bottom() - space_below - height;
-        let gap = f64::from(self.variant.cells().gap);
+        let CellMetrics { row, cell_min, character, padding, gap } = self.variant.cells();
+        // The metrics give the width of a digit in the card's font.
+        let width = |text: &str| Font::BOLD.width(text) / Font::BOLD.width("0") * character;
+        let mut cells: Vec<_> =
+            strip.cells.iter().map(|cell| (cell, cell_min.max(padding + width(&cell.label)))).collect();
+        let mut hidden = strip.hidden as usize;
+        let count_width = |hidden: usize| if hidden > 0 { width(&format!("+{hidden}")) } else { -gap };
+        while !cells.is_empty() && count_width(hidden) + cells.iter().map(|(_, width)| width + gap).sum::<f64>() > row {
+            cells.remove(0);
+            hidden += 1;
+        }
         let mut left = self.rect.left() + self.variant.inset();
         let mut items = Vec::new();
-        // The strip starts with the number of hidden cells, or else with its placeholder if it has one.
-        let count = (strip.hidden > 0).then(|| format!("+{}", strip.hidden));
-        if has_room_for_text && let Some(text) = count.or_else(|| strip.placeholder.as_ref().map(translate)) {
+        // The strip starts with the number of hidden cells, or else with a placeholder if it is an empty log.
+        let count = (hidden > 0).then(|| format!("+{hidden}"));
+        let is_empty_log = strip.holds == StripKind::Log && strip.cells.is_empty();
+        let placeholder = || is_empty_log.then(|| translate(&Text::key("stage.empty-log")));
+        if has_room_for_text && let Some(text) = count.or_else(placeholder) {
             let mut item = Item::at("earlier", Rect::from_top_left(left, top, Font::REGULAR.width(&text), height));
             item.write_centred(text, Point::default(), Font::REGULAR, Ink::Faint);
             left = item.bounds.right() + gap;
             items.push(item);
         }
-        for (cell, width) in &strip.cells {
-            let mut item = self.cell(cell, Rect::from_top_left(left, top, *width, height));
+        for (cell, width) in cells {
+            let mut item = self.cell(cell, Rect::from_top_left(left, top, width, height));
             item.title = Some(format!("{}: {}", cell.index, translate(&cell.title)));
             left += width + gap;
             items.push(item);
@@ -200,15 +220,15 @@ impl Boxed<'_> {
     }
 
     /// Draws the fields that fit, and the progress toward a quorum.
-    fn footer(&self, item: &mut Item, content: &CardContent<'_>) {
+    fn footer(&self, item: &mut Item, fields: &[[String; 2]]) {
         let inner = self.rect.centred().expanded(-self.variant.inset());
         let y = (self.rect.height - height::ROW) / 2.0;
         let mut right = inner.right();
-        if let Some(dots) = content.dots {
+        if let Some(dots) = self.card.dots {
             right = self.dots(item, dots, Point { x: right, y }) - space::L;
         }
         let mut line = String::new();
-        for [name, value] in &content.fields {
+        for [name, value] in fields {
             let separator = if line.is_empty() { "" } else { ", " };
             let longer = format!("{line}{separator}{name} = {value}");
             if Font::REGULAR.width(&longer) > right - inner.left() {
@@ -239,7 +259,7 @@ impl Boxed<'_> {
     }
 
     /// Draws a bar along the top edge, with a tick at its limit.
-    fn gauge(&self, gauge: &Gauge, translate: &dyn Fn(&Text) -> String) -> Item {
+    fn gauge(&self, gauge: &Gauge, translate: Translate<'_>) -> Item {
         let top_edge = self.rect.top_part(0.0);
         // The bar is centred on the card's top edge, and stops short of the corners.
         let rect = Rect { width: top_edge.width - 2.0 * space::XL, height: 2.0 * space::XS, ..top_edge };

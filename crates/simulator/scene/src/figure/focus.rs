@@ -6,7 +6,7 @@
 use super::{Figure, Step};
 use crate::graphics::{DIMMED_LINE_OPACITY, DIMMED_OPACITY};
 use crate::graphics::{Item, Target, mentions};
-use crate::{Fate, Message, Scene, Text};
+use crate::{Fate, Message, Scene, Text, Translate};
 use consistory_kernel::{Map, MessageId, ProcessId};
 
 /// What stays in full colour while the rest of a figure is dimmed. The default dims nothing.
@@ -33,12 +33,7 @@ impl Focus {
     ///
     /// The step's subjects are in focus, together with the senders and receivers of all messages that are not routine.
     /// If no process is among the subjects, no process is dimmed.
-    pub fn of_caption(
-        figure: &Figure,
-        scene: &Scene,
-        messages: &[Message],
-        translate: &dyn Fn(&Text) -> String,
-    ) -> Self {
+    pub fn of_caption(figure: &Figure, scene: &Scene, messages: &[Message], translate: Translate<'_>) -> Self {
         let mut targets = match figure.step.focus() {
             Some(subjects) => {
                 subjects.iter().flat_map(|subject| targets_of_subject(subject, figure, scene, messages)).collect()
@@ -124,12 +119,7 @@ fn targets_of_subject(subject: &str, figure: &Figure, scene: &Scene, messages: &
 }
 
 /// Returns what the words of a caption name, for a step that declares no subjects.
-fn targets_in_caption(
-    figure: &Figure,
-    scene: &Scene,
-    messages: &[Message],
-    translate: &dyn Fn(&Text) -> String,
-) -> Vec<Target> {
+fn targets_in_caption(figure: &Figure, scene: &Scene, messages: &[Message], translate: Translate<'_>) -> Vec<Target> {
     let caption = figure.step.caption();
     let mut vocabulary = figure.vocabulary.clone();
     vocabulary.add_messages(messages, translate);

@@ -1,7 +1,7 @@
 //! [`Layout`]: the boxes of nodes and clients, and the routes of the messages between them.
 
 use super::router::Router;
-use crate::diagram::canvas::Placed;
+use crate::diagram::canvas::Canvas;
 use crate::diagram::routing::{Port, Reserved};
 use crate::diagram::sizing::Sizing;
 use crate::graphics::scale::space;
@@ -102,26 +102,27 @@ impl Layout {
     }
 
     /// Creates the layout of a drawn diagram. `unit` is the size of the diagram's unit in CSS pixels, and `area` is the
-    /// part of `view` between the buttons and the note.
-    pub(super) fn of_diagram(sizing: &Sizing<'_>, view: Rect, area: Rect, placed: &Placed, unit: f64) -> Self {
-        let scene = sizing.scene;
-        let slot = |id: ProcessId| placed.slots.iter().find(|slot| slot.id == id);
+    /// part of the view between the buttons and the note.
+    pub(super) fn of_diagram(canvas: &Canvas<'_>, area: Rect, unit: f64) -> Self {
+        let Sizing { scene, variant, zoom, .. } = canvas.sizing;
+        let view = canvas.view();
+        let slot = |id: ProcessId| canvas.slots.iter().find(|slot| slot.id == id);
         let card = |id: ProcessId| (id, slot(id).map(|slot| slot.card).unwrap_or_default());
         let cards: Boxes = scene.cards.iter().map(|node| card(node.id)).collect();
         let clients = scene.clients.iter().map(|client| card(client.id)).collect();
         let centres: Vec<Point> = cards.iter().map(|(_, rect)| rect.centre).collect();
-        let ring = placed.cluster.unwrap_or_else(|| Rect::around_points(&centres));
-        let is_ring = placed.cluster.is_some() && scene.is_ring();
-        let mut layout = Self::from_boxes((view.width, view.height), sizing.variant, (ring, is_ring), cards, clients);
+        let ring = canvas.cluster.unwrap_or_else(|| Rect::around_points(&centres));
+        let is_ring = canvas.cluster.is_some() && scene.is_ring();
+        let mut layout = Self::from_boxes((view.width, view.height), variant, (ring, is_ring), cards, clients);
         for (id, port) in &mut layout.ports {
             if let Some(slot) = slot(*id) {
                 *port = slot.port;
             }
         }
-        layout.reserved.clone_from(&placed.reserved);
+        layout.reserved.clone_from(&canvas.reserved);
         layout.bar_height = area.top() * unit;
         layout.note_top = area.bottom();
-        Self { zoom: sizing.zoom, is_cluster: placed.cluster.is_some(), is_diagram: true, ..layout }.scaled(unit)
+        Self { zoom, is_cluster: canvas.cluster.is_some(), is_diagram: true, ..layout }.scaled(unit)
     }
 
     /// Returns whether the ring is inside the view and above the note.

@@ -33,7 +33,6 @@ pub use crate::graphics::{Align, Font, Ink, Item, Link, Shape, Target, TextLine,
 pub use crate::step::Step;
 pub use buttons::Buttons;
 pub use card_content::FaultLabel;
-pub(crate) use card_content::{CardContent, StripContent};
 pub use drawing::Drawing;
 pub use face::Face;
 pub use focus::Focus;
@@ -51,8 +50,7 @@ use crate::diagram::conflict::ConflictForm;
 use crate::diagram::sizing::{Sizing, Verdicts};
 use crate::diagram::{Arrangement, Diagram};
 use crate::layout::Point;
-use crate::{Rect, Scene, Text};
-use picture::Finisher;
+use crate::{Rect, Scene, Translate};
 use plan::Plan;
 
 /// A viewport below this height shows only the cards if the diagram does not fit.
@@ -201,7 +199,7 @@ impl Figure {
         diagram: Option<&Diagram>,
         viewport: Viewport,
         caption: &str,
-        translate: &dyn Fn(&Text) -> String,
+        translate: Translate<'_>,
     ) -> Self {
         Self::at_step(scene, diagram, viewport, &Step::narrated(caption), translate)
     }
@@ -212,7 +210,7 @@ impl Figure {
         diagram: Option<&Diagram>,
         viewport: Viewport,
         step: &Step,
-        translate: &dyn Fn(&Text) -> String,
+        translate: Translate<'_>,
     ) -> Self {
         let plan = diagram.map(|diagram| (diagram, Plan::best(scene, diagram, viewport)));
         let may_scroll = viewport.may_scroll && viewport.height >= SCROLLING_HEIGHT_MIN * viewport.scale;
@@ -233,7 +231,7 @@ impl Figure {
         diagram: Option<&Diagram>,
         layout: Layout,
         step: &Step,
-        translate: &dyn Fn(&Text) -> String,
+        translate: Translate<'_>,
     ) -> Self {
         let sizing = Sizing::new(scene, layout.variant, 1.0);
         let bounds = Rect::from_top_left(0.0, 0.0, layout.width, layout.height).scaled(1.0 / layout.scale);
@@ -249,8 +247,9 @@ impl Figure {
             let below_area = Rect::from_top_left(0.0, area.height, area.width, bounds.height - area.height);
             plan::write_note(&mut canvas, diagram, below_area.expanded(-compact::GAP / 2.0));
         }
-        let finisher = Finisher { sizing, scale: layout.scale, has_badges: true, translate };
-        finisher.finish(canvas.finish(area), layout, diagram, step)
+        canvas.finish(area);
+        let scale = layout.scale;
+        Self::of_canvas(canvas, layout, scale, step)
     }
 
     /// Returns its drawings, the topmost last.

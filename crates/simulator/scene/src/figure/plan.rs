@@ -3,7 +3,6 @@
 //! A *room for messages* is an empty band that a diagram leaves for arrows. A *conflict* is the pair of contradicting
 //! facts that is shown above the diagram at a violation.
 
-use super::picture::Finisher;
 use super::{Figure, HINT_HEIGHT_MIN, Layout, MARGIN_TOP, Step, Verdicts, Viewport};
 use crate::diagram::canvas::{CHARACTER, Canvas};
 use crate::diagram::conflict::ConflictForm;
@@ -11,7 +10,7 @@ use crate::diagram::sizing::Sizing;
 use crate::diagram::{AlertAge, Block, CardDetail, Conflict, Diagram, Label, Priority, Role};
 use crate::graphics::scale::{breakpoint, font_size};
 use crate::graphics::{Font, Variant};
-use crate::{Rect, Scene, Text, Tone};
+use crate::{Rect, Scene, Tone, Translate};
 
 /// The regular and the tight margin at the sides and the bottom of a diagram. With the tight one, three cards fit side
 /// by side on a phone of 360 px.
@@ -218,7 +217,7 @@ impl<'a> Plan<'a> {
         }
     }
 
-    pub(super) fn draw(&self, diagram: &Diagram, step: &Step, translate: &dyn Fn(&Text) -> String) -> Figure {
+    pub(super) fn draw(&self, diagram: &Diagram, step: &Step, translate: Translate<'_>) -> Figure {
         let sizing = Sizing { verdicts: self.viewport.verdicts, ..self.sizing };
         let mut canvas = Canvas::new(sizing, self.view, Some(diagram), translate);
         canvas.step = step.clone();
@@ -249,11 +248,10 @@ impl<'a> Plan<'a> {
         let unit = self.sizing.zoom * self.viewport.scale;
         let top = if diagram.ends_with_conflict() { self.content.top() } else { self.conflict.bottom() };
         let area = self.view.with_top(top).with_bottom(self.note.top());
-        let finisher = Finisher { sizing: self.sizing, scale: unit, has_badges: diagram.has_badges, translate };
-        let painted = canvas.finish(area);
-        let mut layout = Layout::of_diagram(&self.sizing, self.view, area, &painted.placed, unit);
+        canvas.finish(area);
+        let mut layout = Layout::of_diagram(&canvas, area, unit);
         layout.enlargement = self.viewport.enlargement;
-        finisher.finish(painted, layout, Some(diagram), step)
+        Figure::of_canvas(canvas, layout, unit, step)
     }
 }
 
@@ -273,7 +271,7 @@ pub(super) fn write_note(canvas: &mut Canvas<'_>, diagram: &Diagram, rect: Rect)
     if rect.height > 0.0
         && let Some((sentence, tone)) = alert.or_else(|| diagram.note.clone())
     {
-        Label::new(sentence).tone(tone).with_font(NOTE_FONT).write(canvas, "note", rect, true);
+        Label::new(sentence).tone(tone).with_font(NOTE_FONT).write(canvas, "note", rect);
     }
 }
 

@@ -40,9 +40,10 @@ enum Motion {
     Fall,
 }
 
-/// A slot (the place of a log entry) or a seat (the place of a quorum's member).
+/// The motion of a slot (the place of a log entry) or a seat (the place of a quorum's member).
 #[derive(Clone, Debug, PartialEq)]
-struct Place {
+struct Change {
+    motion: Motion,
     item: Item,
     /// The factor that converts the item's coordinates to CSS pixels.
     scale: f64,
@@ -51,7 +52,7 @@ struct Place {
 /// The changes from one figure to the next.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Transition {
-    changes: Vec<(Motion, Place)>,
+    changes: Vec<Change>,
 }
 
 impl Transition {
@@ -67,7 +68,7 @@ impl Transition {
             let is_same_place = |old: &&Item| old.key == new.key && (old.bounds.width - new.bounds.width).abs() < 1.0;
             let Some(old) = earlier.iter().map(|(item, _)| *item).find(is_same_place) else { continue };
             let mut add = |motion, item: &Item| {
-                changes.push((motion, Place { item: Item { origin: new.origin, ..item.clone() }, scale }));
+                changes.push(Change { motion, item: Item { origin: new.origin, ..item.clone() }, scale });
             };
             let was_filled = old.fill != Some(Fill::Empty);
             let is_filled = new.fill != Some(Fill::Empty);
@@ -101,10 +102,10 @@ impl Transition {
     pub fn sprites(&self, phase: f64) -> impl Iterator<Item = Sprite<'_>> {
         // A sweep is one front that moves from left to right across all swept items.
         let swept =
-            self.changes.iter().filter(|(motion, _)| *motion == Motion::Sweep).map(|(_, place)| place.item.bounds);
+            self.changes.iter().filter(|change| change.motion == Motion::Sweep).map(|change| change.item.bounds);
         let front = swept.reduce(Rect::union).map_or(0.0, |all| all.left() + phase * all.width);
         let shown = if phase < 1.0 { &self.changes[..] } else { &[] };
-        shown.iter().map(move |(motion, Place { item, scale })| {
+        shown.iter().map(move |Change { motion, item, scale }| {
             let origin = Point { x: item.origin.x * scale, y: item.origin.y * scale };
             let whole = item.bounds.centred().expanded(space::XXS);
             let resting = Sprite { item, origin, scale: *scale, opacity: 1.0, visible: whole };
@@ -117,10 +118,8 @@ impl Transition {
                 },
                 Motion::Sweep => {
                     let left = (front - item.origin.x).clamp(whole.left(), whole.right());
-                    Sprite {
-                        visible: Rect::from_top_left(left, whole.top(), whole.right() - left, whole.height),
-                        ..resting
-                    }
+                    let visible = Rect::from_top_left(left, whole.top(), whole.right() - left, whole.height);
+                    Sprite { visible, ..resting }
                 }
                 // The item accelerates as under gravity, so the distance grows with the square of the time.
                 Motion::Fall => {

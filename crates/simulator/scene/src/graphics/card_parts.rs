@@ -3,7 +3,7 @@
 use super::scale::{dashes, font_size, line, space, symbol};
 use super::{Font, Ink, Item, Shape, Variant};
 use crate::layout::Point;
-use crate::{Card, Emphasis, Rect, Status, Text, Tone};
+use crate::{Card, Emphasis, Rect, Status, Text, Tone, Translate};
 
 /// The distance between the lines that hatch a paused card.
 const HATCH_SPACING: f64 = 9.0;
@@ -124,7 +124,7 @@ pub(crate) fn fault_tags_start(card: Rect, outline: Rect, variant: Variant) -> P
 }
 
 /// Returns a tag for each fault of a node, in a row that starts at `start`.
-pub(crate) fn fault_tags(card: &Card, start: Point, translate: &dyn Fn(&Text) -> String) -> Vec<Item> {
+pub(crate) fn fault_tags(card: &Card, start: Point, translate: Translate<'_>) -> Vec<Item> {
     let mut left = start.x;
     let mut tags = Vec::new();
     for fault in card.health.labels() {

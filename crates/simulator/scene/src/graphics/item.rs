@@ -13,7 +13,7 @@ pub(crate) const DIMMED_LINE_OPACITY: f64 = 0.45;
 const BASELINE_OFFSET: f64 = 0.36;
 
 /// Shapes and text that belong together.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Item {
     /// Identifies the item within the drawing, and from one step to the next.
     pub key: String,
@@ -52,18 +52,7 @@ pub(crate) enum Fill {
 impl Item {
     /// Creates an empty item with absolute coordinates.
     pub(crate) fn new(key: &str, bounds: Rect) -> Self {
-        Self {
-            key: key.to_owned(),
-            origin: Point::default(),
-            bounds,
-            shapes: Vec::new(),
-            texts: Vec::new(),
-            title: None,
-            subject: None,
-            owner: None,
-            is_named: false,
-            fill: None,
-        }
+        Self { key: key.to_owned(), bounds, ..Self::default() }
     }
 
     /// Creates an empty item with coordinates relative to its centre.

@@ -26,7 +26,6 @@ pub(crate) use path::Path;
 pub use shape::Shape;
 pub(crate) use stack::{Length, Stack, from_middle};
 pub use timer::TimerMark;
-pub(crate) use variant::CellMetrics;
 pub use variant::Variant;
 pub(crate) use vocabulary::mentions;
 pub use vocabulary::{Link, Target, Vocabulary};

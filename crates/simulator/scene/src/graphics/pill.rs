@@ -5,7 +5,7 @@
 use super::scale::{client, font_size, height, line, opacity, space};
 use super::{Font, Ink, Item, Shape, as_length, floor_count};
 use crate::layout::Point;
-use crate::{Client, ClientOperation, OperationState, Rect, Text, Tone, text};
+use crate::{Client, ClientOperation, OperationState, Rect, Text, Tone, Translate, text};
 
 /// A pill needs at least this height to show its name in a larger font.
 const LARGE_NAME_HEIGHT_MIN: f64 = height::TWO_LINES - space::XXS;
@@ -62,7 +62,7 @@ pub(crate) fn outline(rect: Rect) -> Rect {
 }
 
 /// Draws a client. If the client is involved in the violation of a property, `mark` is the colour of its border.
-pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &dyn Fn(&Text) -> String) -> Item {
+pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: Translate<'_>) -> Item {
     let last = client.operations.last();
     let is_waiting = last.is_some_and(|operation| operation.state == OperationState::Pending);
     let ink = Ink::Tone(if client.is_absent { Tone::Muted } else { Tone::Client });
@@ -110,7 +110,7 @@ fn hourglass(centre: Point, ink: Ink) -> Shape {
 }
 
 /// Writes a symbol for the operation's state, followed by the longest description of the operation that fits.
-fn write_operation(pill: &mut Pill, operation: &ClientOperation, is_wrong: bool, translate: &dyn Fn(&Text) -> String) {
+fn write_operation(pill: &mut Pill, operation: &ClientOperation, is_wrong: bool, translate: Translate<'_>) {
     let label = translate(&operation.label);
     let sentence = |key| translate(&text!(key, operation = label.clone()));
     let (symbol, symbol_tone, full_text, brief_text) = match operation.state {

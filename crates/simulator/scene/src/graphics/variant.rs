@@ -56,13 +56,13 @@ impl Variant {
 
     /// Returns the dimensions of the log's cells.
     pub(crate) fn cells(self) -> CellMetrics {
-        let usual = CellMetrics { row: 184, cell_min: 20, character: 9, padding: 7, gap: 3 };
+        let usual = CellMetrics { row: 184.0, cell_min: 20.0, character: 9.0, padding: 7.0, gap: 3.0 };
         match self {
             Self::Full => usual,
-            Self::Medium => CellMetrics { row: 148, ..usual },
-            Self::Compact => CellMetrics { row: 102, cell_min: 18, ..usual },
+            Self::Medium => CellMetrics { row: 148.0, ..usual },
+            Self::Compact => CellMetrics { row: 102.0, cell_min: 18.0, ..usual },
             Self::Mini | Self::Tiny | Self::Heading | Self::Name => {
-                CellMetrics { row: 78, cell_min: 10, character: 8, padding: 2, gap: 1 }
+                CellMetrics { row: 78.0, cell_min: 10.0, character: 8.0, padding: 2.0, gap: 1.0 }
             }
         }
     }
@@ -88,10 +88,10 @@ impl Variant {
 /// The dimensions of a card in one variant.
 #[derive(Clone, Copy)]
 pub(crate) struct Metrics {
-    width: f64,
-    height: f64,
+    pub(crate) width: f64,
+    pub(crate) height: f64,
     inset: f64,
-    gap: f64,
+    pub(crate) gap: f64,
     glyph: f64,
     pub(crate) name_size: f64,
     /// The distance from the top to the middle of the name.
@@ -151,15 +151,15 @@ const TINY: Metrics = Metrics { width: 78.0, height: height::ROW, gap: MINI.gap,
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct CellMetrics {
     /// The width of the row.
-    pub row: u32,
+    pub row: f64,
     /// The minimum width of a cell.
-    pub cell_min: u32,
+    pub cell_min: f64,
     /// The width of a character.
-    pub character: u32,
+    pub character: f64,
     /// The horizontal padding of a cell.
-    pub padding: u32,
+    pub padding: f64,
     /// The gap between two cells.
-    pub gap: u32,
+    pub gap: f64,
 }
 
 /// The size of a client with the room around it: beside large cards, beside small ones, and if there are many clients.

@@ -3,7 +3,7 @@
 //! Texts need no markup for this. The elements of a diagram declare their names, and any text can be searched for those
 //! names: a walkthrough's step, a user's own narration, or a lesson.
 
-use crate::{Emphasis, Message, Scene, Status, Text, Tone, sort};
+use crate::{Emphasis, Message, Scene, Status, Text, Tone, Translate, sort};
 use consistory_kernel::{MessageId, ProcessId};
 use core::ops::Range;
 
@@ -65,7 +65,7 @@ impl Vocabulary {
     }
 
     /// Adds the names and the labels of messages.
-    pub fn add_messages(&mut self, messages: &[Message], translate: &dyn Fn(&Text) -> String) {
+    pub fn add_messages(&mut self, messages: &[Message], translate: Translate<'_>) {
         // Client messages are left out. A command such as "x = 1" labels both a request and log entries, and should get
         // the colour of the log entries.
         for message in messages.iter().filter(|message| message.flight.tone != Tone::Client) {
@@ -76,7 +76,7 @@ impl Vocabulary {
     }
 
     /// Adds the names, roles and epochs of the processes, and the word for a partition.
-    pub(crate) fn add_scene(&mut self, scene: &Scene, translate: &dyn Fn(&Text) -> String) {
+    pub(crate) fn add_scene(&mut self, scene: &Scene, translate: Translate<'_>) {
         for card in &scene.cards {
             let target = Target::Process(card.id);
             self.add(&card.name, Tone::Neutral, target.clone());

@@ -9,15 +9,15 @@
 
 mod floating;
 
-use super::process_lines::LaneControl;
 use super::routing::{Port, Reserved, Routing};
 use super::sizing::Sizing;
 use super::{Alert, Anchor, Chip, Diagram, evidence, open_clients};
+use crate::figure::Drawing;
 use crate::graphics::scale::{height, line, radius};
 use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Variant, Vocabulary, card_parts};
 use crate::layout::Point;
 use crate::step::Step;
-use crate::{Card, Fate, Rect, Status, Text, Tone, sort};
+use crate::{Card, Fate, Rect, Status, Text, Tone, Translate};
 use consistory_kernel::{MessageId, ProcessId};
 use floating::Floating;
 use std::collections::BTreeMap;
@@ -57,37 +57,10 @@ pub(crate) struct Slot {
     pub(crate) timer: Option<TimerMark>,
 }
 
-/// A finished drawing, in the diagram's units.
-pub(crate) struct Painted {
-    /// The items that are drawn before the cards.
-    pub(crate) below: Vec<Item>,
-    /// The items that are drawn on top of the cards.
-    pub(crate) above: Vec<Item>,
-    /// The lines of the text alternative.
-    pub(crate) description: Vec<String>,
-    /// The areas that labels must avoid.
-    pub(crate) covered: Vec<Rect>,
-    pub(crate) controls: Vec<LaneControl>,
-    /// The boxes in which the page puts a text input for a process.
-    pub(crate) inputs: Vec<(ProcessId, Rect)>,
-    pub(crate) omissions: Vec<String>,
-    pub(crate) routing: Routing,
-    pub(crate) vocabulary: Vocabulary,
-    pub(crate) placed: Placed,
-}
-
-/// The processes of a drawn diagram.
-pub(crate) struct Placed {
-    pub(crate) slots: Vec<Slot>,
-    /// The box around the centres of the cards. It is only set if the cards are in the scene's standard ring or rows.
-    pub(crate) cluster: Option<Rect>,
-    pub(crate) reserved: Reserved,
-}
-
-/// A drawing under construction.
+/// A drawing under construction, in the diagram's units.
 pub(crate) struct Canvas<'a> {
     pub(crate) sizing: Sizing<'a>,
-    /// See [`Placed::cluster`].
+    /// The box around the centres of the cards. It is only set if the cards are in the scene's standard ring or rows.
     pub(crate) cluster: Option<Rect>,
     /// The ellipse within which messages travel, if the nodes are on a ring.
     pub(crate) traffic: Option<Rect>,
@@ -96,40 +69,29 @@ pub(crate) struct Canvas<'a> {
     pub(crate) reserved: Reserved,
     /// Whether a part of the diagram has switched to its narrow layout, because its wide layout did not fit.
     pub(crate) is_narrow: bool,
-    /// The lanes of a space-time diagram that respond to the user's gestures. Each process has one lane.
-    pub(crate) controls: Vec<LaneControl>,
+    /// Collects the text alternative, the covered areas, the controls, the inputs and the omissions.
+    pub(crate) drawing: Drawing,
     pub(crate) routing: Routing,
     pub(crate) vocabulary: Vocabulary,
     /// The process whose frame is being drawn.
     pub(crate) owner: Option<ProcessId>,
     /// The step of the walkthrough that the figure illustrates.
     pub(crate) step: Step,
+    pub(crate) diagram: Option<&'a Diagram>,
+    pub(crate) slots: Vec<Slot>,
+    pub(crate) items: Vec<(Layer, Item)>,
     view: Rect,
-    diagram: Option<&'a Diagram>,
-    translate: &'a dyn Fn(&Text) -> String,
-    slots: Vec<Slot>,
+    translate: Translate<'a>,
     /// The points that were set with [`Self::set_port`].
     ports: Vec<(ProcessId, Point)>,
     /// The box of each anchor, and the number of items that were added with the anchor's key. [`Self::add`] uses this
     /// count to make repeated keys unique.
     anchors: BTreeMap<Anchor, (Rect, u32)>,
-    items: Vec<(Layer, Item)>,
     floating: Vec<Floating>,
-    /// See [`Painted::covered`].
-    covered: Vec<Rect>,
-    /// See [`Painted::inputs`].
-    inputs: Vec<(ProcessId, Rect)>,
-    description: Vec<String>,
-    omissions: Vec<String>,
 }
 
 impl<'a> Canvas<'a> {
-    pub(crate) fn new(
-        sizing: Sizing<'a>,
-        view: Rect,
-        diagram: Option<&'a Diagram>,
-        translate: &'a dyn Fn(&Text) -> String,
-    ) -> Self {
+    pub(crate) fn new(sizing: Sizing<'a>, view: Rect, diagram: Option<&'a Diagram>, translate: Translate<'a>) -> Self {
         let mut vocabulary = Vocabulary::default();
         vocabulary.add_scene(sizing.scene, translate);
         Self {
@@ -139,7 +101,7 @@ impl<'a> Canvas<'a> {
             boxes: Vec::new(),
             reserved: Reserved::default(),
             is_narrow: false,
-            controls: Vec::new(),
+            drawing: Drawing::default(),
             routing: Routing::of(sizing.scene),
             vocabulary,
             owner: None,
@@ -152,10 +114,6 @@ impl<'a> Canvas<'a> {
             anchors: BTreeMap::new(),
             items: Vec::new(),
             floating: Vec::new(),
-            covered: Vec::new(),
-            inputs: Vec::new(),
-            description: Vec::new(),
-            omissions: Vec::new(),
         }
     }
 
@@ -171,7 +129,7 @@ impl<'a> Canvas<'a> {
         })
     }
 
-    pub(crate) fn translator(&self) -> &'a dyn Fn(&Text) -> String {
+    pub(crate) fn translator(&self) -> Translate<'a> {
         self.translate
     }
 
@@ -183,7 +141,7 @@ impl<'a> Canvas<'a> {
     pub(crate) fn fitted(&mut self, text: &str, font: Font, width: f64) -> String {
         let fitted = font.truncate(text, width);
         if fitted != text {
-            self.omissions.push(format!("“{text}” is truncated to “{fitted}”"));
+            self.drawing.omissions.push(format!("“{text}” is truncated to “{fitted}”"));
         }
         fitted
     }
@@ -201,18 +159,13 @@ impl<'a> Canvas<'a> {
         // Labels must avoid the whole of an item that is like a chip, but only the texts of any other item.
         let is_like_chip = layer >= Layer::Content && !item.shapes.is_empty() && item.bounds.height <= CHIP_HEIGHT;
         if is_like_chip {
-            self.covered.push(item.bounds);
+            self.drawing.covered.push(item.bounds);
         } else {
-            self.covered.extend(item.texts.iter().map(|line| line.bounds().translated(item.origin)));
+            self.drawing.covered.extend(item.texts.iter().map(|line| line.bounds().translated(item.origin)));
         }
         if !item.shapes.is_empty() || !item.texts.is_empty() {
             self.items.push((layer, item));
         }
-    }
-
-    /// Adds an outline above everything else, which labels need not avoid.
-    pub(super) fn add_above(&mut self, item: Item) {
-        self.items.push((Layer::Above, item));
     }
 
     /// Draws an item on a process's card, instead of the standard face. Its shapes must be relative to its origin.
@@ -257,14 +210,9 @@ impl<'a> Canvas<'a> {
         marked.iter().find(|(marked_anchor, _)| *marked_anchor == anchor).map(|(_, tone)| *tone)
     }
 
-    /// Returns the areas that labels keep off.
-    pub(super) fn covered(&self) -> &[Rect] {
-        &self.covered
-    }
-
     /// Keeps labels off an area.
     pub(crate) fn cover(&mut self, rect: Rect) {
-        self.covered.push(rect);
+        self.drawing.covered.push(rect);
     }
 
     /// Lets arrows refer to an area that is not an item.
@@ -301,18 +249,9 @@ impl<'a> Canvas<'a> {
 
     /// Places a node's card or a client in its usual size, and returns its box.
     pub(crate) fn place_at(&mut self, id: ProcessId, centre: Point) -> Rect {
-        let (width, height) = self.sizing.size_of(id);
-        self.place(id, Rect { centre, width, height });
-        Rect { centre, width, height }
-    }
-
-    /// Makes messages and arrows treat `outline` as the box of the process `id`. That process must be the most
-    /// recently placed.
-    pub(crate) fn set_outline(&mut self, id: ProcessId, outline: Rect) {
-        self.anchors.insert(id.into(), (outline, 0));
-        if let Some(slot) = self.slots.last_mut() {
-            slot.port = outline.into();
-        }
+        let rect = Rect { centre, ..self.sizing.size_of(id) };
+        self.place(id, rect);
+        rect
     }
 
     /// Places a node's `card` in a `frame`, which has the node's border and at which its messages and arrows end.
@@ -345,14 +284,14 @@ impl<'a> Canvas<'a> {
 
     /// Reserves a box for a process's text input, and keeps labels off it.
     pub(crate) fn reserve_input(&mut self, id: ProcessId, rect: Rect) {
-        self.inputs.push((id, rect));
-        self.covered.push(rect);
+        self.drawing.inputs.push((id, rect));
+        self.drawing.covered.push(rect);
     }
 
     /// Adds a line to the text alternative.
     pub(crate) fn describe(&mut self, line: String) {
         if !line.is_empty() {
-            self.description.push(line);
+            self.drawing.description.push(line);
         }
     }
 
@@ -375,22 +314,21 @@ impl<'a> Canvas<'a> {
     /// Like [`Self::is_free`], but the box may overlap the card of the process `id`.
     pub(crate) fn is_free_except(&self, rect: Rect, id: Option<ProcessId>) -> bool {
         let cards = self.slots.iter().filter(|slot| Some(slot.id) != id).map(|slot| &slot.card);
-        let mut others = self.covered.iter().chain(cards);
+        let mut others = self.drawing.covered.iter().chain(cards);
         let gap_min = 1.0;
         self.view.encloses(rect) && others.all(|other| rect.gap(*other) >= gap_min)
     }
 
     /// Records that a label was left out.
     pub(crate) fn omit(&mut self, key: &str) {
-        self.omissions.push(format!("{key} has no room"));
+        self.drawing.omissions.push(format!("{key} has no room"));
     }
 
     /// Draws a chip in the layer of labels. If there is a `leader`, a line joins the chip to that point.
     pub(crate) fn paint_label(&mut self, key: &str, chip: &Chip, rect: Rect, leader: Option<Point>) {
         if let Some(point) = leader {
-            let mut item = Item::new(&format!("{key}/leader"), rect);
-            item.shapes.push(Shape::line(&[point, rect.edge_toward(point)], Ink::Tone(chip.tone), line::THIN));
-            self.add(Layer::Lines, item);
+            let line = Shape::line(&[point, rect.edge_toward(point)], Ink::Tone(chip.tone), line::THIN);
+            self.add(Layer::Lines, Item::new(&format!("{key}/leader"), rect).with(line));
         }
         // Paint the chip, and then lift the items that it has added to the layer of labels.
         let before = self.items.len();
@@ -405,7 +343,7 @@ impl<'a> Canvas<'a> {
     fn fault_tags(&self) -> Vec<Rect> {
         let mut boxes = Vec::new();
         for slot in self.slots.iter().filter(|slot| slot.face.is_empty()) {
-            let Some(card) = self.sizing.scene.cards.iter().find(|card| card.id == slot.id) else { continue };
+            let Some(card) = self.sizing.scene.card(slot.id) else { continue };
             let start = card_parts::fault_tags_start(slot.card, slot.frame, self.sizing.variant);
             boxes.extend(card_parts::fault_tags(card, start, self.translate).iter().map(|tag| tag.bounds));
         }
@@ -423,23 +361,23 @@ impl<'a> Canvas<'a> {
 
     /// Completes the drawing. This adds everything that must fit around the elements: the clients' queues, the floating
     /// labels, the callouts and the evidence of a violation. Callouts stay within `area`.
-    pub(crate) fn finish(mut self, area: Rect) -> Painted {
+    pub(crate) fn finish(&mut self, area: Rect) {
         for queue in self.diagram.into_iter().flat_map(|diagram| &diagram.queues) {
-            queue.paint(&mut self);
+            queue.paint(self);
         }
         // Label the clients that are on no side of a network partition.
-        open_clients::explain(&mut self);
-        self.covered.extend(self.fault_tags());
+        open_clients::explain(self);
+        self.drawing.covered.extend(self.fault_tags());
         self.place_floating_labels();
         for callout in self.diagram.into_iter().flat_map(|diagram| &diagram.callouts) {
-            callout.paint(&mut self, area);
+            callout.paint(self, area);
         }
         if let Some(alert) = self.alert() {
-            evidence::paint(&mut self, alert);
+            evidence::paint(self, alert);
         }
         let sides = self.sizing.scene.describe_sides();
         // Insert the sides of a partition at the start of the text alternative.
-        self.description.splice(..0, sides.iter().map(self.translate));
+        self.drawing.description.splice(..0, sides.iter().map(self.translate));
         // Apply the points from `set_port`. A port is a box, so each point becomes a box of size zero.
         for (id, centre) in &self.ports {
             if let Some(slot) = self.slots.iter_mut().find(|slot| slot.id == *id) {
@@ -447,24 +385,5 @@ impl<'a> Canvas<'a> {
             }
         }
         self.routing.wordless = self.slots.iter().filter(|slot| self.is_wordless(slot)).map(|slot| slot.id).collect();
-        let mut slots = core::mem::take(&mut self.slots);
-        for slot in &mut slots {
-            slot.tone = self.mark(slot.id).or(slot.tone);
-        }
-        sort::by_key(&mut self.items, |(layer, _)| *layer);
-        let below_count = self.items.partition_point(|(layer, _)| *layer < Layer::Above);
-        let above = self.items.split_off(below_count);
-        Painted {
-            below: self.items.into_iter().map(|(_, item)| item).collect(),
-            above: above.into_iter().map(|(_, item)| item).collect(),
-            description: self.description,
-            covered: self.covered,
-            controls: self.controls,
-            inputs: self.inputs,
-            omissions: self.omissions,
-            routing: self.routing,
-            vocabulary: self.vocabulary,
-            placed: Placed { slots, cluster: self.cluster, reserved: self.reserved },
-        }
     }
 }

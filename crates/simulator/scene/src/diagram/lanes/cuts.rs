@@ -17,14 +17,12 @@ impl Lanes {
             }
             let mut line: Vec<Point> = points.iter().map(|point| geometry.at(*point)).collect();
             // The line reaches a little beyond the first and the last lane.
-            let overhang = |point: Point, by: f64| Point { y: point.y + by, ..point };
             let key = format!("{}/cut/{index}", self.key);
-            let first = overhang(line[0], -geometry.thickness / 2.0 - space::S);
-            let last = overhang(line[line.len() - 1], geometry.thickness / 2.0 + space::S);
+            let first = line[0].moved(0.0, -geometry.thickness / 2.0 - space::S);
+            let last = line[line.len() - 1].moved(0.0, geometry.thickness / 2.0 + space::S);
             line.insert(0, first);
             line.push(last);
-            let mut item = Item::around(&key, &line);
-            item.shapes.push(stroke.apply(Shape::polyline(&line)));
+            let item = Item::around(&key, &line).with(stroke.apply(Shape::polyline(&line)));
             canvas.routing.obstacles.add(&line);
             // A line at one instant, such as the present, is drawn behind the intervals and their texts.
             let (_, first_time) = points[0];

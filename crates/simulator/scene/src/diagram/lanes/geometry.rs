@@ -45,10 +45,6 @@ impl Geometry {
         self.plot.left() + elapsed * self.plot.width
     }
 
-    pub(super) fn y(&self, lane: usize) -> f64 {
-        self.grid.across(lane)
-    }
-
     pub(super) fn at(&self, (lane, time): LanePoint) -> Point {
         self.grid.at(lane, self.x(time))
     }
@@ -61,8 +57,7 @@ impl Geometry {
 
 /// Returns the least distance between [close](Lanes::close_up) lanes, at which their cards almost touch.
 fn close_pitch(sizing: &Sizing<'_>) -> f64 {
-    let (_, card_height) = sizing.card();
-    card_height + 1.0
+    sizing.card().height + 1.0
 }
 
 impl Lanes {

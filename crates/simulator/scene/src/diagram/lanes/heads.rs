@@ -4,8 +4,6 @@
 
 use super::geometry::Geometry;
 use super::{Lanes, Row};
-use crate::Card;
-use crate::Rect;
 use crate::diagram::Chip;
 use crate::diagram::bracket::DEPTH_MIN;
 use crate::diagram::canvas::{CHARACTER, Canvas, Layer};
@@ -14,6 +12,7 @@ use crate::diagram::sizing::Sizing;
 use crate::graphics::scale::{client, line, space};
 use crate::graphics::{Align, Ink, Item, Shape};
 use crate::layout::Point;
+use crate::{Card, Rect};
 use consistory_kernel::ProcessId;
 
 /// The width of the box with a process's name. A client's head is only this box.
@@ -36,16 +35,15 @@ impl Lanes {
     /// Returns the size of the largest head. `width` is the timeline's width, and `pitch` is the distance between
     /// two lanes.
     pub(super) fn head_size(&self, sizing: &Sizing<'_>, width: f64, pitch: f64) -> Rect {
-        let (card_width, card_height) = sizing.card();
         // The diagram gives the width of its labels as a number of characters.
         let label_width = f64::from(self.characters) * CHARACTER;
         let width_of = |head: &Head| match head {
-            Head::Card(_) => card_width,
+            Head::Card(_) => sizing.card().width,
             Head::Label(_) => label_width,
         };
         if !self.holds_chips() {
             let widest = self.lines.heads.iter().map(width_of).fold(0.0, f64::max);
-            Rect::from_top_left(0.0, 0.0, widest, card_height)
+            Rect::from_top_left(0.0, 0.0, widest, sizing.card().height)
         } else if pitch >= STACKED_PITCH {
             // The chips are below the name.
             Rect::from_top_left(0.0, 0.0, (CHIPS_SHARE * width).max(client::WIDTH_MIN), STACKED_PITCH - space::XXS)

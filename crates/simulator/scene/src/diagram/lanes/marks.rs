@@ -185,7 +185,7 @@ impl Mark {
                 // The line starts above the first lane, and ends below the bars under the last lane. Those bars reach
                 // about 1.5 times `thickness` below the lane.
                 let top = at.y - geometry.thickness / 2.0 - space::XS;
-                let bottom = geometry.y(*last_lane) + 1.5 * geometry.thickness + GAP;
+                let bottom = geometry.grid.across(*last_lane) + 1.5 * geometry.thickness + GAP;
                 let line = [top, bottom].map(|y| Point { y: y.min(geometry.plot.bottom()), ..at });
                 item.bounds = Rect::around_points(&line);
                 canvas.routing.obstacles.add(&line);

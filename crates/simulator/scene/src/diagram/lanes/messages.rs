@@ -7,7 +7,6 @@ use crate::chart::fraction;
 use crate::diagram::Chip;
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::overlay::{LABEL_FRACTIONS, Stroke, label_positions};
-use crate::diagram::process_lines::MessageLine;
 use crate::diagram::routing::{Carried, Carrier, ROUTE_LENGTH_MIN};
 use crate::graphics::scale::{height, opacity, space, symbol};
 use crate::graphics::{Ink, Shape, as_length};
@@ -85,7 +84,7 @@ impl Lanes {
         let distance_from_lane =
             if lane != other_lane && is_in_interval { geometry.thickness / 2.0 + 1.0 } else { 0.0 };
         let y_offset = if lane < other_lane { distance_from_lane } else { -distance_from_lane };
-        Point { x: geometry.x(time), y: geometry.y(lane) + y_offset }
+        Point { x: geometry.x(time), y: geometry.grid.across(lane) + y_offset }
     }
 
     /// Returns the intervals on a lane, without the bars below it.
@@ -94,18 +93,15 @@ impl Lanes {
     }
 
     pub(super) fn paint_messages(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
-        let line_between = |message, ends: [LanePoint; 2]| MessageLine {
-            message,
-            lanes: ends.map(|(lane, _)| lane),
-            ends: self.ends(geometry, ends),
-        };
+        let line =
+            |ends: [LanePoint; 2], points| self.lines.message(&geometry.grid, ends.map(|(lane, _)| lane), points);
         for (id, ends) in &self.flights {
-            let mut message_line = line_between(Some(*id), *ends);
+            let mut points = self.ends(geometry, *ends);
             // If the route between the edges of the intervals is too short to read, it runs between the lanes' lines.
-            if message_line.ends[0].distance(message_line.ends[1]) < ROUTE_LENGTH_MIN {
-                message_line.ends = ends.map(|end| geometry.at(end));
+            if points[0].distance(points[1]) < ROUTE_LENGTH_MIN {
+                points = ends.map(|end| geometry.at(end));
             }
-            self.lines.add_flight(canvas, &geometry.grid, *id, message_line);
+            line(*ends, points).add_flight(canvas, *id);
         }
         for trail in &self.messages {
             // If the axis counts rounds, an arrow is drawn when its send is in view. If the axis shows time, an arrow
@@ -125,7 +121,7 @@ impl Lanes {
                 continue;
             }
             let key = format!("{}/lost/{from:?}/{to_lane}", self.key);
-            let drawn = self.lines.paint_lost(canvas, &geometry.grid, &key, line_between(Some(*id), *ends), *loss);
+            let drawn = line(*ends, self.ends(geometry, *ends)).paint_lost(canvas, &key, Some(*id), *loss);
             canvas.routing.obstacles.add(&drawn);
             lost_arrows.push((ends, drawn));
         }
@@ -177,9 +173,9 @@ impl Lanes {
             return;
         }
         let key = format!("{}/message/{from:?}/{to_lane}", self.key);
-        let message_line = MessageLine { message: *carried, lanes: [from_lane, to_lane], ends: [start, end] };
+        let message_line = self.lines.message(&geometry.grid, [from_lane, to_lane], [start, end]);
         // If the message had to wait for a partition to heal, its arrow starts where the partition ends.
-        let start = self.lines.paint_arrow_background(canvas, &geometry.grid, &key, message_line);
+        let start = message_line.paint_arrow_background(canvas, &key, *carried);
         let curve = straight(start, end);
         canvas.routing.obstacles.add(&[start, end]);
         let mut item = stroke.arrow(&key, curve);

@@ -6,7 +6,7 @@
 use crate::graphics::scale::{client, dashes, font_size, height, line, opacity, radius, space};
 use crate::graphics::{Fill, Font, Ink, Item, Shape, TextLine};
 use crate::layout::Point;
-use crate::{Rect, Text, Tone};
+use crate::{Rect, Text, Tone, Translate};
 use consistory_kernel::ProcessId;
 
 /// An entry of at least this width may show `x = 1`. A narrower entry shows `x=1`.
@@ -124,12 +124,12 @@ impl DrawnEntry {
     }
 
     /// Returns the longest wordings of its command and its epoch, translated.
-    pub(crate) fn words(&self, translate: &dyn Fn(&Text) -> String) -> Vec<String> {
+    pub(crate) fn words(&self, translate: Translate<'_>) -> Vec<String> {
         self.commands.first().into_iter().chain(self.epochs.first()).map(translate).collect()
     }
 
     /// Draws the entry in a box.
-    pub(crate) fn item(&self, key: &str, rect: Rect, label: EntryLabel, translate: &dyn Fn(&Text) -> String) -> Item {
+    pub(crate) fn item(&self, key: &str, rect: Rect, label: EntryLabel, translate: Translate<'_>) -> Item {
         let mut item = Item::at(key, rect);
         item.title = Some(self.words(translate).join(", "));
         let tone = Ink::Tone(self.tone);
@@ -158,13 +158,7 @@ impl DrawnEntry {
     }
 
     /// Draws an empty slot that should have this entry.
-    pub(super) fn missing(
-        &self,
-        key: &str,
-        rect: Rect,
-        label: EntryLabel,
-        translate: &dyn Fn(&Text) -> String,
-    ) -> Item {
+    pub(super) fn missing(&self, key: &str, rect: Rect, label: EntryLabel, translate: Translate<'_>) -> Item {
         let mut item = empty_slot(key, rect);
         item.shapes = vec![outline(rect).stroked(Ink::Soft, line::THIN).patterned(dashes::DOTTED)];
         let word = translate(&Text::key("figure.lacks"));
@@ -189,7 +183,7 @@ impl DrawnEntry {
     }
 
     /// Writes the entry's command and epoch, as far as `label` asks for them and they fit.
-    fn write(&self, item: &mut Item, label: EntryLabel, ink: Ink, translate: &dyn Fn(&Text) -> String) {
+    fn write(&self, item: &mut Item, label: EntryLabel, ink: Ink, translate: Translate<'_>) {
         // Each line is a list of wordings, of which the first that fits is written.
         let (first_line, second_line) = match label {
             EntryLabel::Epoch if !self.epochs.is_empty() => {
@@ -222,7 +216,7 @@ impl DrawnEntry {
 
 /// Translates `texts`, and adds a tight form after each translation: `x = 1` is followed by `x=1`. A narrow log gets
 /// only the tight forms, so that all its entries look alike.
-fn wordings(texts: &[Text], is_narrow: bool, translate: &dyn Fn(&Text) -> String) -> Vec<String> {
+fn wordings(texts: &[Text], is_narrow: bool, translate: Translate<'_>) -> Vec<String> {
     let mut wordings = Vec::new();
     for text in texts {
         let spaced = translate(text);

@@ -40,7 +40,7 @@ pub enum Arrangement {
 
 /// The logs of all replicas. It is the only block of its diagram: it fills the view, and places the other nodes and the
 /// clients above the logs. The sides of a partition move apart, so that a straight line divides them.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Logs {
     /// The replicas, from the top.
     pub logs: Vec<Log>,
@@ -116,26 +116,7 @@ impl Logs {
     /// Creates the figure. `index_word` and `epoch_word` are the translation keys of the protocol's words for an
     /// entry's position and for an epoch, such as "index" and "term".
     pub fn new(logs: Vec<Log>, index_word: &'static str, epoch_word: &'static str) -> Self {
-        Self {
-            logs,
-            first_index: 1,
-            last_index: 0,
-            last_request: None,
-            label: EntryLabel::Command,
-            forgotten: Vec::new(),
-            boundaries: Vec::new(),
-            brackets: Vec::new(),
-            chain: None,
-            voters: Vec::new(),
-            status: None,
-            has_facts: false,
-            has_entries: true,
-            idle: Vec::new(),
-            is_store: false,
-            focus: None,
-            index_word,
-            epoch_word,
-        }
+        Self { logs, first_index: 1, has_entries: true, index_word, epoch_word, ..Self::default() }
     }
 
     /// Returns a copy without the quorums that are still being collected. The copy is drawn at a violation, where a

@@ -8,7 +8,6 @@ mod partitions;
 mod trails;
 
 pub use partitions::{DrawnPartition, LanePartition};
-pub(super) use trails::MessageLine;
 pub use trails::{DrawnPast, DrawnTrail};
 
 use super::Chip;
@@ -62,7 +61,7 @@ impl Gestures {
         let names: Vec<String> = lanes.iter().map(|(id, _)| canvas.name(*id)).collect();
         for ((_, area), from) in lanes.iter().zip(&names) {
             let drag = |to: &String| (to != from).then(|| self.drag.replace("{from}", from).replace("{to}", to));
-            canvas.controls.push(LaneControl {
+            canvas.drawing.controls.push(LaneControl {
                 area: *area,
                 click: self.click.map(|click| click.replace("{from}", from)),
                 drags: names.iter().map(drag).collect(),

@@ -46,10 +46,12 @@ pub struct DrawnTrail {
 
 /// The straight line of a message from one lane to another.
 #[derive(Clone, Copy)]
-pub(in crate::diagram) struct MessageLine {
-    pub(in crate::diagram) message: Option<MessageId>,
-    pub(in crate::diagram) lanes: [usize; 2],
-    pub(in crate::diagram) ends: [Point; 2],
+pub(crate) struct MessageLine<'a> {
+    grid: &'a LaneGrid,
+    lanes: [usize; 2],
+    /// The sender and the receiver, if both lanes belong to processes.
+    processes: Option<[ProcessId; 2]>,
+    ends: [Point; 2],
 }
 
 impl DrawnPartition {
@@ -78,19 +80,18 @@ impl DrawnPartition {
 }
 
 impl ProcessLines {
-    fn processes_of(&self, message_line: MessageLine) -> Option<[ProcessId; 2]> {
-        Some([self.process(message_line.lanes[0])?, self.process(message_line.lanes[1])?])
+    /// Returns the line of a message between two lanes.
+    pub(crate) fn message<'a>(&self, grid: &'a LaneGrid, lanes: [usize; 2], ends: [Point; 2]) -> MessageLine<'a> {
+        let processes = self.process(lanes[0]).zip(self.process(lanes[1])).map(Into::into);
+        MessageLine { grid, lanes, processes, ends }
     }
+}
 
+impl MessageLine<'_> {
     /// Returns the bands that lie between the lanes of a message and separate its sender from its receiver.
-    fn separating<'c>(
-        &self,
-        canvas: &'c Canvas<'_>,
-        grid: &LaneGrid,
-        message_line: MessageLine,
-    ) -> impl Iterator<Item = &'c DrawnPartition> {
-        let processes = self.processes_of(message_line);
-        let [from, to] = message_line.lanes.map(|lane| grid.across(lane));
+    fn separating<'c>(self, canvas: &'c Canvas<'_>) -> impl Iterator<Item = &'c DrawnPartition> {
+        let Self { grid, processes, .. } = self;
+        let [from, to] = self.lanes.map(|lane| grid.across(lane));
         canvas.routing.past.partitions.iter().filter(move |band| {
             // The product is negative if the two lanes are on opposite sides of the band.
             let is_between_lanes = (band.across - from) * (band.across - to) < 0.0;
@@ -106,70 +107,54 @@ impl ProcessLines {
     /// 1. For a message in flight, the band of the current partition.
     /// 2. The band that is nearest in time.
     /// 3. The band that is nearest to the sender.
-    fn stopping_point(
-        &self,
-        canvas: &Canvas<'_>,
-        grid: &LaneGrid,
-        message_line: MessageLine,
-        along: f64,
-        is_in_flight: bool,
-    ) -> Option<Point> {
+    fn stopping_point(self, canvas: &Canvas<'_>, along: f64, is_in_flight: bool) -> Option<Point> {
         // Returns the time coordinate on a band that is nearest to `along` and leaves room for the cross.
         let on_band = |band: &DrawnPartition| {
             let margin = symbol::CROSS.min((band.along.end - band.along.start) / 2.0);
             along.min(band.along.end - margin).max(band.along.start + margin)
         };
-        let sender = grid.across(message_line.lanes[0]);
+        let sender = self.grid.across(self.lanes[0]);
         let rank = |band: &DrawnPartition| {
             let is_outdated = is_in_flight && !band.is_current;
             let distance_in_time = (on_band(band) - along).abs();
             let distance_from_sender = (band.across - sender).abs();
             (is_outdated, distance_in_time, distance_from_sender)
         };
-        let bands = self.separating(canvas, grid, message_line);
+        let bands = self.separating(canvas);
         let band =
             bands.min_by(|one, other| rank(one).partial_cmp(&rank(other)).unwrap_or(core::cmp::Ordering::Equal))?;
-        Some(grid.point(on_band(band), band.across))
+        Some(self.grid.point(on_band(band), band.across))
     }
 
     /// Registers the line along which a message in flight is animated, and the point at which a partition would stop
     /// the message.
-    pub(in crate::diagram) fn add_flight(
-        &self,
-        canvas: &mut Canvas<'_>,
-        grid: &LaneGrid,
-        id: MessageId,
-        message_line: MessageLine,
-    ) {
-        let [sent, due] = message_line.ends.map(|end| grid.along_of(end));
+    pub(crate) fn add_flight(self, canvas: &mut Canvas<'_>, id: MessageId) {
+        let [sent, due] = self.ends.map(|end| self.grid.along_of(end));
         let is_in_flight = true;
-        let at_partition = self.stopping_point(canvas, grid, message_line, sent.midpoint(due), is_in_flight);
-        canvas.routing.along_time.push(TimedFlight { id, ends: message_line.ends, at_partition });
+        let at_partition = self.stopping_point(canvas, sent.midpoint(due), is_in_flight);
+        canvas.routing.along_time.push(TimedFlight { id, ends: self.ends, at_partition });
     }
 
     /// Draws the trail of a lost message, and returns the trail's ends. The trail stops where the loss happened: at a
     /// partition, at the receiver, or on the way.
-    pub(in crate::diagram) fn paint_lost(
-        &self,
+    pub(crate) fn paint_lost(
+        self,
         canvas: &mut Canvas<'_>,
-        grid: &LaneGrid,
         key: &str,
-        message_line: MessageLine,
+        id: Option<MessageId>,
         loss: Loss,
     ) -> [Point; 2] {
-        let [start, destination] = message_line.ends;
+        let Self { grid, ends: [start, destination], .. } = self;
         let is_in_flight = false;
         // `None` means that the trail ends on the way, between the lanes.
         let end = match loss {
-            Loss::Partition => {
-                self.stopping_point(canvas, grid, message_line, grid.along_of(destination), is_in_flight)
-            }
+            Loss::Partition => self.stopping_point(canvas, grid.along_of(destination), is_in_flight),
             Loss::Receiver => Some(grid.lost_end(start, destination)),
             Loss::Network => None,
         };
         let mut ends = [start, end.unwrap_or_else(|| LaneGrid::lost_on_way(start, destination))];
         // The trail must not pass through a band that separates the sender from the receiver.
-        for band in self.separating(canvas, grid, message_line) {
+        for band in self.separating(canvas) {
             let [from, to] = ends;
             ends = match band.crossing(grid, ends) {
                 // A partition has stopped the message, so the trail ends on the band.
@@ -185,7 +170,7 @@ impl ProcessLines {
         let line = Stroke::thin(Tone::Bad).apply(Shape::polyline(&ends));
         canvas.cover(Rect::square(ends[1], symbol::SMALL_DOT));
         canvas.add(Layer::Lines, Item::around(key, &ends).with(line).with(cross(ends[1])));
-        self.record(canvas, key, MessageLine { ends, ..message_line }, Some(loss));
+        Self { ends, ..self }.record(canvas, key, id, Some(loss));
         ends
     }
 
@@ -193,17 +178,10 @@ impl ProcessLines {
     ///
     /// A message may be delivered after a partition between its sender and its receiver, for example because it was
     /// sent again. A dotted line then shows the message waiting on the sender's lane until the partition has ended.
-    pub(in crate::diagram) fn paint_arrow_background(
-        &self,
-        canvas: &mut Canvas<'_>,
-        grid: &LaneGrid,
-        key: &str,
-        message_line: MessageLine,
-    ) -> Point {
-        let [sent, received] = message_line.ends;
+    pub(crate) fn paint_arrow_background(self, canvas: &mut Canvas<'_>, key: &str, id: Option<MessageId>) -> Point {
+        let Self { grid, ends: [sent, received], .. } = self;
         let crosses = |band: &DrawnPartition, start: Point| band.crossing(grid, [start, received]).is_some();
-        let ended_before_receipt =
-            self.separating(canvas, grid, message_line).filter(|band| band.along.end <= grid.along_of(received));
+        let ended_before_receipt = self.separating(canvas).filter(|band| band.along.end <= grid.along_of(received));
         let mut start = sent;
         for band in ended_before_receipt {
             if crosses(band, start) {
@@ -214,15 +192,13 @@ impl ProcessLines {
             let wait = Shape::line(&[sent, start], Ink::Soft, line::REGULAR).patterned(dashes::DOTTED);
             canvas.add(Layer::Regions, Item::around(&format!("{key}/wait"), &[sent, start]).with(wait));
         }
-        self.record(canvas, key, MessageLine { ends: [start, received], ..message_line }, None);
+        Self { ends: [start, received], ..self }.record(canvas, key, id, None);
         start
     }
 
     /// Adds a trail to the [`DrawnPast`], if both of its lanes belong to processes.
-    fn record(&self, canvas: &mut Canvas<'_>, key: &str, message_line: MessageLine, loss: Option<Loss>) {
-        let Some(processes) = self.processes_of(message_line) else { return };
-        let trail =
-            DrawnTrail { key: key.to_owned(), message: message_line.message, processes, ends: message_line.ends, loss };
-        canvas.routing.past.trails.push(trail);
+    fn record(self, canvas: &mut Canvas<'_>, key: &str, message: Option<MessageId>, loss: Option<Loss>) {
+        let Some(processes) = self.processes else { return };
+        canvas.routing.past.trails.push(DrawnTrail { key: key.to_owned(), message, processes, ends: self.ends, loss });
     }
 }

@@ -61,8 +61,7 @@ impl Replica {
     pub(super) fn stack(&self, sizing: &Sizing<'_>, width: f64) -> Stack<&Block> {
         let mut stack = Stack::new();
         // The name takes the height of an ordinary card.
-        let (_, name_height) = sizing.card();
-        stack.gap(name_height);
+        stack.gap(sizing.card().height);
         for line in &self.lines {
             stack.add(line, line.least_height(sizing, CONTENT_FRACTION * width));
             stack.gap(GAP);

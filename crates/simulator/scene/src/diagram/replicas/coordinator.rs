@@ -40,7 +40,7 @@ impl Coordinator {
     /// Returns the node's [`Role`] as a coordinator. The messages of that role start and end at the operation's box
     /// instead of the node's card.
     pub fn role(&self) -> Role {
-        Role::new(self.node, self.key())
+        Role { process: self.node, key: self.key(), sends: &[], receives: &[] }
     }
 
     /// Returns the key by which arrows refer to the operation.
@@ -65,9 +65,8 @@ impl Coordinator {
             && !canvas.routing.is_at_violation
         {
             let ends = [Point { y: client.bottom(), ..client.centre }, Point { y: rect.top(), ..rect.centre }];
-            let mut item = Item::around(&format!("{}/client", self.key()), &ends);
-            item.shapes.push(Shape::line(&ends, Ink::Tone(Tone::Client), line::THIN).patterned(dashes::DOTTED));
-            canvas.add(Layer::Lines, item);
+            let link = Shape::line(&ends, Ink::Tone(Tone::Client), line::THIN).patterned(dashes::DOTTED);
+            canvas.add(Layer::Lines, Item::around(&format!("{}/client", self.key()), &ends).with(link));
         }
         let Some(card) = canvas.find(&self.node.into()) else {
             // The node has no card in the row, so the operation gets a card of its own.

@@ -314,8 +314,7 @@ impl Element for Ring {
         if let Some(text) = &self.centre {
             let height = 3.0 * Font::REGULAR.line_height();
             let room = Rect { centre: circle.centre, width: CENTRE_TEXT_WIDTH * circle.radius, height };
-            let is_centred = true;
-            Label::large(text.clone()).write(canvas, "ring/centre", room, is_centred);
+            Label::large(text.clone()).write(canvas, "ring/centre", room);
         }
         self.paint_keys(canvas, &circle);
         self.paint_nodes(canvas, &circle);

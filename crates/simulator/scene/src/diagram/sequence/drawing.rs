@@ -9,7 +9,7 @@ use crate::figure::schematic::{Label, Schematic, Style};
 use crate::graphics::scale::{breakpoint, font_size, space};
 use crate::graphics::{Font, as_length, floor_count};
 use crate::layout::Point;
-use crate::{Arg, Rect, Sign, Text, Tone, text};
+use crate::{Arg, Rect, Sign, Text, Tone, Translate, text};
 use consistory_kernel::{MS, ProcessId, Time};
 
 /// The height of the row with the processes' names.
@@ -45,7 +45,7 @@ const NOTE_GAP: f64 = space::XL;
 struct Painter<'a> {
     sequence: &'a Sequence,
     schematic: Schematic,
-    translate: &'a dyn Fn(&Text) -> String,
+    translate: Translate<'a>,
     /// Whether there is room for the column of times.
     is_wide: bool,
     /// The centres of the notes' numbers.
@@ -69,18 +69,18 @@ impl Sequence {
     }
 
     /// Draws the diagram at this width.
-    pub fn draw(&self, width: f64, translate: &dyn Fn(&Text) -> String) -> Schematic {
+    pub fn draw(&self, width: f64, translate: Translate<'_>) -> Schematic {
         self.draw_within(width, self.height(), translate)
     }
 
     /// Draws the diagram at this width, and as tall as its rows need.
-    pub fn draw_tall(&self, width: f64, translate: &dyn Fn(&Text) -> String) -> Schematic {
+    pub fn draw_tall(&self, width: f64, translate: Translate<'_>) -> Schematic {
         let painter = Painter::new(self, width, 0.0, translate);
         let rows: f64 = self.rows.iter().map(|row| painter.box_height(row).unwrap_or(ROW_HEIGHT_MIN)).sum();
         self.draw_within(width, HEADING_HEIGHT + rows + LABEL_RISE, translate)
     }
 
-    fn draw_within(&self, width: f64, height: f64, translate: &dyn Fn(&Text) -> String) -> Schematic {
+    fn draw_within(&self, width: f64, height: f64, translate: Translate<'_>) -> Schematic {
         let mut painter = Painter::new(self, width, height, translate);
         painter.lines(HEADING_HEIGHT / 2.0);
         for (id, name) in &self.columns {
@@ -102,10 +102,9 @@ impl Element for Sequence {
     }
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
-        let (_, card_height) = sizing.card();
         let notes = as_length(self.notes().count());
         let note_height = Note::height_of(floor_count(NOTE_LENGTH / width.min(NOTE_WIDTH_MAX))) + NOTE_GAP;
-        card_height + notes * note_height + (self.rows_with_notice() - notes) * ROW_HEIGHT_MIN + LABEL_RISE
+        sizing.card().height + notes * note_height + (self.rows_with_notice() - notes) * ROW_HEIGHT_MIN + LABEL_RISE
     }
 
     fn is_flexible(&self) -> bool {
@@ -117,14 +116,14 @@ impl Element for Sequence {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let (_, card_height) = canvas.sizing.card();
+        let card_height = canvas.sizing.card().height;
         let mut painter = Painter::new(self, rect.width, rect.height, canvas.translator());
         let corner = rect.corner();
         painter.lines(card_height);
         painter.rows(card_height);
         for id in self.process_ids() {
             let centre = corner.moved(painter.x(id), card_height / 2.0);
-            let (width, height) = canvas.sizing.size_of(id);
+            let Rect { width, height, .. } = canvas.sizing.size_of(id);
             canvas.place(id, Rect { centre, width: width.min(painter.pitch() - space::S), height });
         }
         // The present partition says nothing about the rows, so no line may run through them.
@@ -147,7 +146,7 @@ impl Element for Sequence {
 into_block!(Sequence);
 
 impl<'a> Painter<'a> {
-    fn new(sequence: &'a Sequence, width: f64, height: f64, translate: &'a dyn Fn(&Text) -> String) -> Self {
+    fn new(sequence: &'a Sequence, width: f64, height: f64, translate: Translate<'a>) -> Self {
         let is_wide = width >= WIDTH_FOR_TIMES_MIN;
         Self { sequence, schematic: Schematic::new(width, height), translate, is_wide, numbers: Vec::new() }
     }
@@ -179,12 +178,12 @@ impl<'a> Painter<'a> {
 
     fn note_size(&self, note: &Note) -> Rect {
         let room = self.schematic.width - self.left() - 2.0 * note::NUMBER_RADIUS;
-        note.size(room.min(NOTE_WIDTH_MAX), self.translate)
+        note.size(font_size::BODY, room.min(NOTE_WIDTH_MAX), self.translate)
     }
 
     fn outcome_size(&self, note: &Note) -> Rect {
         let room = self.schematic.width - self.left() - 2.0 * note::NUMBER_RADIUS;
-        note.size_in_font(font_size::SMALL, room.min(OUTCOME_WIDTH_MAX), self.translate)
+        note.size(font_size::SMALL, room.min(OUTCOME_WIDTH_MAX), self.translate)
     }
 
     /// Returns the box of a note on a process's line, which ends at `bottom`.

@@ -71,7 +71,7 @@ impl Grid {
         let headings = if diagram.phases.is_empty() { 0.0 } else { HEADINGS_HEIGHT };
         let breadth_max = if is_downward { rect.width } else { rect.height - headings };
         let pitch = (breadth_max / lane_count).min(PITCH_MAX);
-        let (width, height) = canvas.sizing.card();
+        let Rect { width, height, .. } = canvas.sizing.card();
         let width = width.min(CARD_WIDTH_MAX);
         let mut card = Rect::from_top_left(rect.left(), rect.top(), width, height);
         let mut event_size_max = Rect { width: EVENT_WIDTH_MAX, height: pitch - GAP, ..rect };

@@ -8,7 +8,6 @@ use super::grid::Grid;
 use super::{Chip, LanePoint, SpaceTime};
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::overlay::{LABEL_FRACTIONS, Stroke};
-use crate::diagram::process_lines::MessageLine;
 use crate::diagram::routing::{Carried, Carrier};
 use crate::graphics::Item;
 use crate::graphics::scale::{line, opacity, space};
@@ -136,10 +135,7 @@ impl LaneMessage {
         others.extend(planned.map(|at| Rect::square(grid.centre(*at), PLANNED_RADIUS * grid.zoom)));
         let [from, to] = self.ends(grid);
         let allowed_area = from.union(to);
-        let is_clear = |point: Point| {
-            let point_as_box = Rect::square(point, 0.0);
-            allowed_area.contains(point) && point_as_box.is_clear_of(&others, CLEARANCE)
-        };
+        let is_clear = |at: Point| allowed_area.contains(at) && Rect::square(at, 0.0).is_clear_of(&others, CLEARANCE);
         BENDS.into_iter().find(|bend| samples(self.curve(grid, *bend)).all(is_clear)).unwrap_or(0.0)
     }
 
@@ -212,12 +208,11 @@ impl SpaceTime {
             let is_in_past_phase = has_current_phase && message.received_at() <= self.present;
             let opacity = if is_in_past_phase { opacity::PALE } else { opacity::HALF };
             let [send_point, _, _, receipt_point] = curve;
-            let message_line =
-                MessageLine { message: message.ended, lanes: message.lanes(), ends: [send_point, receipt_point] };
+            let message_line = self.lines.message(grid, message.lanes(), [send_point, receipt_point]);
             let drawn = match (message.flight, message.loss) {
                 // The figure draws the straight arrow of a message in flight. A bent one is drawn here.
                 (Some(id), _) if bend == 0.0 => {
-                    self.lines.add_flight(canvas, grid, id, message_line);
+                    message_line.add_flight(canvas, id);
                     continue;
                 }
                 (Some(id), _) => {
@@ -227,7 +222,7 @@ impl SpaceTime {
                 }
                 (None, Some(Loss::Partition)) if !self.shows_partition_that_stopped(canvas, message) => continue,
                 (None, Some(loss)) => {
-                    let [start, end] = self.lines.paint_lost(canvas, grid, &message.key(), message_line, loss);
+                    let [start, end] = message_line.paint_lost(canvas, &message.key(), message.ended, loss);
                     straight(start, end)
                 }
                 (None, None) => {
@@ -235,7 +230,7 @@ impl SpaceTime {
                     // message has not crossed any partition yet.
                     let has_arrived = message.received_at() <= self.present || !self.phases.is_empty();
                     let start = if has_arrived {
-                        self.lines.paint_arrow_background(canvas, grid, &message.key(), message_line)
+                        message_line.paint_arrow_background(canvas, &message.key(), message.ended)
                     } else {
                         send_point
                     };

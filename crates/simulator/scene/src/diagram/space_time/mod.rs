@@ -41,7 +41,7 @@ const LABELS_MAX: usize = 3;
 /// A space-time diagram that fills its block. Time runs to the right, or downward in a narrow view.
 ///
 /// Unlike [`super::Lanes`] it has no time scale: positions only order the events.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct SpaceTime {
     lines: ProcessLines,
     present: u64,
@@ -58,17 +58,8 @@ impl SpaceTime {
     /// Creates a lane for each process, with room for the positions `0..=last`. If not all positions fit, the view
     /// scrolls so that it includes the position after `present`.
     pub fn new(processes: impl IntoIterator<Item = ProcessId>, present: u64, last: u64) -> Self {
-        Self {
-            lines: ProcessLines { heads: processes.into_iter().map(Head::Card).collect(), ..ProcessLines::default() },
-            present,
-            last,
-            events: Vec::new(),
-            planned: Vec::new(),
-            messages: Vec::new(),
-            waits: Vec::new(),
-            cut: None,
-            phases: Vec::new(),
-        }
+        let lines = ProcessLines { heads: processes.into_iter().map(Head::Card).collect(), ..ProcessLines::default() };
+        Self { lines, present, last, ..Self::default() }
     }
 
     /// Inserts a lane with the index 0, which has a label instead of a card.
@@ -199,7 +190,7 @@ impl Element for SpaceTime {
     }
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
-        let (_, card_height) = sizing.card();
+        let card_height = sizing.card().height;
         if self.is_downward(width) {
             return card_height + LENGTH_MIN;
         }

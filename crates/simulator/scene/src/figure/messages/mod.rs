@@ -24,7 +24,7 @@ pub use tracks::Track;
 
 use super::{Drawing, Layout, PartitionLine, Step};
 use crate::layout::Point;
-use crate::{Delivery, Fate, Flight, Message, Rect, Text, sort};
+use crate::{Delivery, Fate, Flight, Message, Rect, Translate, sort};
 use consistory_kernel::{MessageId, Time};
 
 /// What messages are laid out over.
@@ -32,7 +32,7 @@ use consistory_kernel::{MessageId, Time};
 pub struct MessageContext<'a> {
     layout: &'a Layout,
     diagram: &'a Drawing,
-    translate: &'a dyn Fn(&Text) -> String,
+    translate: Translate<'a>,
     /// The caption of the walkthrough's step, or empty. Routine messages that it names do not recede.
     pub caption: &'a str,
     /// The time of a still picture, in which messages move aside so as to cover nothing. `None` during playback.
@@ -49,7 +49,7 @@ pub struct MessageContext<'a> {
 
 impl<'a> MessageContext<'a> {
     /// Creates the context of a figure's layout and drawing during playback.
-    pub fn new(layout: &'a Layout, diagram: &'a Drawing, translate: &'a dyn Fn(&Text) -> String) -> Self {
+    pub fn new(layout: &'a Layout, diagram: &'a Drawing, translate: Translate<'a>) -> Self {
         Self {
             layout,
             diagram,

@@ -26,17 +26,13 @@ impl Rows<'_> {
         let clients_reach_all =
             canvas.sizing.scene.clients.iter().all(|client| self.sides.neutral.contains(&client.id));
         let line_span = if clients_reach_all { line_span.with_right(area.right()) } else { line_span };
-        let line_between = |pair: &[Rect]| Rect {
-            centre: Point { y: pair[0].bottom().midpoint(pair[1].top()), ..line_span.centre },
-            height: 0.0,
-            ..line_span
-        };
+        let level_line = |y: f64| Rect { centre: Point { y, ..line_span.centre }, height: 0.0, ..line_span };
+        let lines = side_boxes.windows(2).map(|pair| level_line(pair[0].bottom().midpoint(pair[1].top()))).collect();
         // A node without a log, such as a controller, sends its messages through the gaps between the rows' headings.
         // Without such a node, those gaps are free for the label of the partition line.
         let has_free_headings = canvas.sizing.scene.cards.len() == self.logs.logs.len();
         let division = Division::new(canvas.sizing.scene, areas, self.sides.largest());
-        canvas.reserved.division =
-            Some(Division { lines: side_boxes.windows(2).map(line_between).collect(), has_free_headings, ..division });
+        canvas.reserved.division = Some(Division { has_free_headings, lines, ..division });
     }
 
     /// Draws the title and the boundary of a side, and returns the box of the boundary if there is one. The boundary's

@@ -41,7 +41,6 @@ use consistory_testing as _;
 use gloo_timers::future::TimeoutFuture;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::Window;
 
 /// Starts the page with these protocols beside the built-in ones. If the URL names no run, the page opens the first of
 /// these protocols.
@@ -68,18 +67,18 @@ pub fn start() {
     ON_DEMAND.install();
     // The panic hook is set through Yew, because Yew would overwrite a hook that was set through `std::panic`.
     yew::set_custom_panic_hook(Box::new(|info| report(&info.to_string())));
-    let Some(window) = web_sys::window() else {
+    if web_sys::window().is_none() {
         // There is no window in a web worker, which loads this same module.
         return spawn_local(split_points::become_worker());
-    };
+    }
     // A static essay is a lesson that was pre-rendered as an HTML page of its own. Only a static essay has the
     // attribute `data-simulator`, which `url::simulator` reads.
     let is_static_essay = url::simulator().is_some();
     if is_static_essay {
         return spawn_local(split_points::start_static_essay());
     }
-    let settings = Settings::load(&window);
-    settings.apply(&window);
+    let settings = Settings::load();
+    settings.apply();
     spawn_local(async move {
         // Yield to the browser, so that start-up does not block it for long.
         TimeoutFuture::new(0).await;
@@ -88,12 +87,12 @@ pub fn start() {
         // `Library` is the lazily loaded code that opens shared and saved runs.
         let needs_library = needs_full_open(&url::fragment()) || url::history_state().is_some();
         let library = if needs_library { (LOADER.library)().await } else { None };
-        open_and_mount(&window, library, settings).await;
+        open_and_mount(library, settings).await;
     });
 }
 
 /// Opens the run that the URL names, and mounts the application.
-async fn open_and_mount(window: &Window, library: Option<Library>, settings: Settings) {
+async fn open_and_mount(library: Option<Library>, settings: Settings) {
     let fragment = url::fragment();
     let (opened, problem) = match open_or_default(&fragment, library).await {
         Ok(run_and_problem) => run_and_problem,
@@ -103,17 +102,15 @@ async fn open_and_mount(window: &Window, library: Option<Library>, settings: Set
             return;
         }
     };
-    let store = Store::new(opened, library, settings, app::current_layout(window), LOADER);
+    let store = Store::new(opened, library, settings, app::current_layout(), LOADER);
     // If the URL names a node, show the run as that node sees it.
     store.show_view_in_address(&fragment);
     match problem {
         Some(problem) => store.report_unopened(fragment.clone(), problem),
         // The embedding page is going to send a scenario. Until then, this attribute hides the default run.
         None if url::awaits_scenario() => {
-            if let Some(root) = window.document().and_then(|document| document.document_element()) {
-                // Setting an attribute of the root element fails only for an invalid name.
-                let _ = root.set_attribute(app::embed::AWAITING_ATTRIBUTE, "");
-            }
+            // Setting an attribute of the root element fails only for an invalid name.
+            let _ = gloo::utils::document_element().set_attribute(app::embed::AWAITING_ATTRIBUTE, "");
         }
         None if url::is_home() && store.should_autoplay(&fragment) => app::tour::play(&store),
         None => store.update_view(store::ViewChange::Play(store.should_autoplay(&fragment))),
@@ -127,7 +124,7 @@ async fn open_and_mount(window: &Window, library: Option<Library>, settings: Set
             spawn_local(split_points::connect_to_host(store.clone()));
         }
     });
-    app::mount(window, AppProps { store: store.clone(), loader: COMPONENT_LOADER, on_ready });
+    app::mount(AppProps { store: store.clone(), loader: COMPONENT_LOADER, on_ready });
     split_points::preload_tools(store.clone());
     // If the page's font arrives late, the canvases have been painted in a system font and must be painted again.
     fonts::loaded().await;

@@ -13,12 +13,13 @@ use consistory_kernel::{MS, Time};
 use consistory_scene::{CheckState, Text};
 use consistory_session::{Command, Direction, Opened, SessionError, Topics};
 use gloo::events::EventListener;
+use gloo::utils::{document, document_element, window};
 use js_sys::{Function, JsString, Object, Reflect};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{KeyboardEvent, MessageEvent, Url, Window};
+use web_sys::{Event, KeyboardEvent, MessageEvent, Url, Window};
 
 const CONTEXT: &str = "consistory";
 const VERSION: u32 = 1;
@@ -37,69 +38,50 @@ pub(crate) struct HostConnection {
 
 /// Starts to listen and sends the `ready` event. Returns `None` if the page is not embedded.
 pub(crate) fn listen(store: &Store) -> Option<HostConnection> {
-    let window = web_sys::window()?;
-    let parent = host_window(store)?;
-    let messages = {
-        let inbox = Rc::new(Inbox { store: store.clone(), queue: RefCell::default() });
-        let host = Host::new(&window, parent.clone());
-        EventListener::new(&window, "message", move |event| {
-            if let Some(event) = event.dyn_ref::<MessageEvent>().filter(|event| host.has_sent(event)) {
-                inbox.clone().receive(event);
-            }
-        })
+    let host = Rc::new(Host::new(store, host_window(store)?));
+    let on = |name, handler: fn(&Rc<Host>, &Event)| {
+        let host = host.clone();
+        EventListener::new(&window(), name, move |event| handler(&host, event))
     };
-    let resized = {
-        let parent = parent.clone();
-        let frame = window.clone();
-        EventListener::new(&window, "resize", move |_| send_size(&parent, &frame))
-    };
-    let keys = {
-        let store = store.clone();
-        let parent = parent.clone();
-        EventListener::new(&window, "keydown", move |event| {
-            if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
-                forward_key(&store, &parent, event);
-            }
-        })
-    };
-    let ticks = {
-        let store = store.clone();
-        let parent = parent.clone();
-        let clock = store.clone();
-        clock.clock().subscribe_ticks(move |_| emit(&parent, "state", &state(&store)))
-    };
-    let properties = {
-        let source = store.clone();
-        let parent = parent.clone();
-        let reported = RefCell::new(Reported::default());
-        store.subscribe_to(Topics::FEED, move || report_properties(&source, &parent, &reported))
-    };
-    emit(&parent, "ready", &state(store));
-    send_size(&parent, &window);
-    Some(HostConnection { _listeners: [messages, resized, keys], _subscriptions: [ticks, properties] })
+    let listeners = [
+        on("message", Host::on_message),
+        on("resize", |host, _| send_size(&host.window)),
+        on("keydown", |host, event| forward_key(&host.store, &host.window, event)),
+    ];
+    let (on_tick, on_feed, reported) = (host.clone(), host.clone(), RefCell::default());
+    let subscriptions = [
+        store.clock().ticks.subscribe(move |_| emit(&on_tick.window, "state", &state(&on_tick.store))),
+        store.subscribe_to(Topics::FEED, move || report_properties(&on_feed.store, &on_feed.window, &reported)),
+    ];
+    emit(&host.window, "ready", &state(store));
+    send_size(&host.window);
+    Some(HostConnection { _listeners: listeners, _subscriptions: subscriptions })
 }
 
 /// Returns the window of the host page, if the page is embedded.
 pub(crate) fn host_window(store: &Store) -> Option<Window> {
-    let window = web_sys::window()?;
-    let parent = window.parent().ok()??;
-    (store.settings().embedded && !Object::is(&parent, &window)).then_some(parent)
+    let parent = window().parent().ok()??;
+    (store.settings().embedded && !Object::is(&parent, &window())).then_some(parent)
 }
 
-/// The page that embeds this one.
+/// The page that embeds this one. Its requests are handled in order. Those that arrive while a run is loading apply to
+/// that run.
 struct Host {
+    store: Store,
     window: Window,
     /// The host's origin, if it is known. A message from the host itself makes it certain.
     origin: RefCell<Option<String>>,
+    /// The queued requests. `Some` while a run is loading.
+    queue: RefCell<Option<Vec<MessageEvent>>>,
 }
 
 impl Host {
-    fn new(frame: &Window, window: Window) -> Self {
-        let ancestors = field(&frame.location(), "ancestorOrigins");
+    fn new(store: &Store, parent: Window) -> Self {
+        let ancestors = field(&window().location(), "ancestorOrigins");
         // Older versions of Firefox do not list the ancestors.
-        let referrer = || Url::new(&frame.document()?.referrer()).ok().map(|url| url.origin());
+        let referrer = || Url::new(&document().referrer()).ok().map(|url| url.origin());
         let origin = if ancestors.is_undefined() { referrer() } else { field(&ancestors, "0").as_string() };
-        Self { window, origin: RefCell::new(origin) }
+        Self { store: store.clone(), window: parent, origin: RefCell::new(origin), queue: RefCell::default() }
     }
 
     /// Returns whether a message comes from the host or from a window of its origin.
@@ -112,16 +94,13 @@ impl Host {
         // All opaque origins have this name, but no two of them are the same.
         origin.as_deref() != Some("null") && origin == *self.origin.borrow()
     }
-}
 
-/// Handles the host's requests in order. Requests that arrive while a run is loading apply to that run.
-struct Inbox {
-    store: Store,
-    /// The queued requests. `Some` while a run is loading.
-    queue: RefCell<Option<Vec<MessageEvent>>>,
-}
+    fn on_message(self: &Rc<Self>, event: &Event) {
+        if let Some(event) = event.dyn_ref::<MessageEvent>().filter(|event| self.has_sent(event)) {
+            self.clone().receive(event);
+        }
+    }
 
-impl Inbox {
     fn receive(self: Rc<Self>, event: &MessageEvent) {
         let data = event.data();
         let is_ours = text(&field(&data, "context")).as_deref() == Some(CONTEXT)
@@ -131,7 +110,7 @@ impl Inbox {
         }
         let Some(method) = text(&field(&data, "method")) else { return };
         let value = field(&data, "value");
-        let refuse = |key| respond(&self.store, event, &method, Err(SessionError::new(Text::key(key)).into()));
+        let refuse = |key| respond(&self.store, event, &method, Err(SessionError::new(Text::key(key))));
         if is_too_long(&value) {
             return refuse("embed.too-long");
         }
@@ -157,14 +136,11 @@ impl Inbox {
         self.queue.replace(Some(Vec::new()));
         let event = event.clone();
         move |store, opened| {
-            let root = web_sys::window().and_then(|window| window.document()?.document_element());
-            if opened.is_ok()
-                && let Some(root) = root
-            {
+            if opened.is_ok() {
                 // Removing an attribute cannot fail.
-                let _ = root.remove_attribute(AWAITING_ATTRIBUTE);
+                let _ = document_element().remove_attribute(AWAITING_ATTRIBUTE);
             }
-            respond(store, &event, &method, opened.map(|()| state(store)).map_err(RequestError::Session));
+            respond(store, &event, &method, opened.map(|()| Some(state(store))));
             let queue = self.queue.take().unwrap_or_default();
             for event in &queue {
                 self.clone().receive(event);
@@ -179,30 +155,17 @@ fn show_scenario(store: &Store, opened: Opened, _text: &str) {
     store.update_view(ViewChange::Play(store.should_autoplay("")));
 }
 
-fn respond(store: &Store, event: &MessageEvent, method: &str, result: Result<JsValue, RequestError>) {
+/// Sends the result of a request. It is `None` if the method or its value is not part of the API.
+fn respond(store: &Store, event: &MessageEvent, method: &str, result: Result<Option<JsValue>, SessionError>) {
     let response = match result {
-        Ok(response) => response,
-        Err(RequestError::Unknown) => object(&[("problem", JsValue::from_str("unknown method or value"))]),
-        Err(RequestError::Session(problem)) => object(&[("problem", JsValue::from_str(&store.problem_text(&problem)))]),
+        Ok(Some(response)) => response,
+        Ok(None) => object(&[("problem", JsValue::from_str("unknown method or value"))]),
+        Err(problem) => object(&[("problem", JsValue::from_str(&store.problem_text(&problem)))]),
     };
     reply(event, method, &response, &field(&event.data(), "listener"));
 }
 
-/// The reason why a request was rejected.
-enum RequestError {
-    /// The method or its value is not part of the API.
-    Unknown,
-    /// The session returned an error.
-    Session(SessionError),
-}
-
-impl From<SessionError> for RequestError {
-    fn from(problem: SessionError) -> Self {
-        Self::Session(problem)
-    }
-}
-
-fn execute(store: &Store, method: &str, value: &JsValue) -> Result<JsValue, RequestError> {
+fn execute(store: &Store, method: &str, value: &JsValue) -> Result<Option<JsValue>, SessionError> {
     match method {
         "play" => store.update_view(ViewChange::Play(true)),
         "pause" => store.update_view(ViewChange::Play(false)),
@@ -212,14 +175,14 @@ fn execute(store: &Store, method: &str, value: &JsValue) -> Result<JsValue, Requ
             store.try_apply(Command::Step(if back { Direction::Back } else { Direction::Forward }))?;
         }
         "seek" => {
-            let to = parse_time(value).ok_or(RequestError::Unknown)?;
+            let Some(to) = parse_time(value) else { return Ok(None) };
             store.try_apply(Command::Seek { to })?;
         }
         "set" => apply_appearance(store, value),
         "get" => return get(store, value),
-        _ => return Err(RequestError::Unknown),
+        _ => return Ok(None),
     }
-    Ok(state(store))
+    Ok(Some(state(store)))
 }
 
 /// Applies the host's language and theme without storing them, since the user did not choose them.
@@ -238,12 +201,12 @@ fn apply_appearance(store: &Store, value: &JsValue) {
     });
 }
 
-fn get(store: &Store, value: &JsValue) -> Result<JsValue, RequestError> {
+fn get(store: &Store, value: &JsValue) -> Result<Option<JsValue>, SessionError> {
     match value.as_string().as_deref() {
-        Some("state") | None => Ok(state(store)),
-        Some("link") => Ok(JsValue::from_str(&store.checked_link().transpose()?.unwrap_or_default())),
-        Some("scenario") => Ok(JsValue::from_str(&store.read(|session| session.scenario_text()))),
-        Some(_) => Err(RequestError::Unknown),
+        Some("state") | None => Ok(Some(state(store))),
+        Some("link") => Ok(Some(store.checked_link().transpose()?.unwrap_or_default().into())),
+        Some("scenario") => Ok(Some(store.read(|session| session.scenario_text()).into())),
+        Some(_) => Ok(None),
     }
 }
 
@@ -311,7 +274,8 @@ fn report_properties(store: &Store, parent: &Window, reported: &RefCell<Reported
 }
 
 /// Forwards an unhandled key press, so that the host can use it, for example to advance a slide.
-fn forward_key(store: &Store, parent: &Window, event: &KeyboardEvent) {
+fn forward_key(store: &Store, parent: &Window, event: &Event) {
+    let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
     let key = event.key();
     if event.default_prevented() || key == "Tab" || !shortcuts::is_shortcut_candidate(store, event) {
         return;
@@ -320,13 +284,13 @@ fn forward_key(store: &Store, parent: &Window, event: &KeyboardEvent) {
 }
 
 /// Sends the preferred height. It depends only on the width, which prevents a resize loop with the host.
-fn send_size(parent: &Window, window: &Window) {
+fn send_size(parent: &Window) {
     const HEIGHT_MIN: f64 = 400.0;
     const HEIGHT_MAX: f64 = 720.0;
     const NARROW: f64 = 600.0;
     const NARROW_RATIO: f64 = 1.7;
     const WIDE_RATIO: f64 = 0.77;
-    let width = window.inner_width().ok().and_then(|width| width.as_f64()).unwrap_or(HEIGHT_MIN);
+    let width = window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or(HEIGHT_MIN);
     let ratio = if width < NARROW { NARROW_RATIO } else { WIDE_RATIO };
     let height = (width * ratio).clamp(HEIGHT_MIN, HEIGHT_MAX).round();
     emit(parent, "resize", &object(&[("height", JsValue::from_f64(height))]));

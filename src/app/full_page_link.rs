@@ -53,8 +53,7 @@ fn open_tab(store: &Store) {
         Ok(address) => address,
         Err(problem) => return store.show_problem(problem),
     };
-    let tab = web_sys::window().and_then(|window| window.open_with_url_and_target(&address, "_blank").ok()?);
-    if let Some(tab) = tab {
+    if let Ok(Some(tab)) = gloo::utils::window().open_with_url_and_target(&address, "_blank") {
         // This fails for a tab of another origin, which cannot reach this page's content anyway.
         let _ = tab.set_opener(&JsValue::NULL);
     } else {

@@ -28,28 +28,21 @@ pub(crate) fn ProtocolMenu() -> Html {
     let render_item = |item: &'static GalleryItem| {
         let summary = summary_of(item.protocol).map(|summary| store.text(&summary));
         let content = item_content(store.text(&item.protocol_title).into(), summary);
-        menu_item(
-            store,
-            id,
-            item.protocol,
-            !is_comparison && item.protocol == protocol,
-            open_item(store, item),
-            content,
-            from_ref(&item.protocol),
-        )
+        let is_current = !is_comparison && item.protocol == protocol;
+        menu_item(store, id, item.protocol, is_current, open_item(store, item), content, from_ref(&item.protocol))
     };
-    let mut items = Vec::new();
-    let content = item_content(store.word("header.guide").into(), Some(store.word("header.guide-says")));
-    items.push(menu_item(store, id, "guide", false, store.action(ViewChange::Open(Dialog::Guide)), content, &[]));
+    let dialog_item = |key, title, summary, dialog| {
+        let content = item_content(store.word(title).into(), Some(store.word(summary)));
+        menu_item(store, id, key, false, store.action(ViewChange::Open(dialog)), content, &[])
+    };
+    let mut items = vec![dialog_item("guide", "header.guide", "header.guide-says", Dialog::Guide)];
     for item in protocols.iter().filter_map(|item| scenarios_of(item.protocol).next()) {
         items.extend(family_of(item.protocol).map(|family| menu_group(store, family)));
         items.push(render_item(item));
     }
     items.push(menu_group(store, "header.side-by-side"));
-    let content = item_content(store.word("atlas.title").into(), Some(store.word("atlas.summary")));
-    items.push(menu_item(store, id, "atlas", false, store.action(ViewChange::Open(Dialog::Atlas)), content, &[]));
-    let content = item_content(store.word("versus.open").into(), Some(store.word("versus.intro")));
-    items.push(menu_item(store, id, "own", false, store.action(ViewChange::Open(Dialog::Comparison)), content, &[]));
+    items.push(dialog_item("atlas", "atlas.title", "atlas.summary", Dialog::Atlas));
+    items.push(dialog_item("own", "versus.open", "versus.intro", Dialog::Comparison));
     row(items)
 }
 
@@ -64,15 +57,8 @@ pub(crate) fn ScenarioMenu() -> Html {
         store.read(|session| (session.protocol(), session.scenario(), session.as_contest().is_some()));
     let render_item = |item: &'static GalleryItem| {
         let content = item_content(store.text(&item.title).into(), Some(store.text(&item.summary)));
-        menu_item(
-            store,
-            id,
-            item.id,
-            Some(item.id) == scenario && !store.hides_cluster(),
-            open_item(store, item),
-            content,
-            from_ref(&item.protocol),
-        )
+        let is_current = Some(item.id) == scenario && !store.hides_cluster();
+        menu_item(store, id, item.id, is_current, open_item(store, item), content, from_ref(&item.protocol))
     };
     let scenarios = scenarios_of(protocol).filter(|_| !is_comparison);
     let mut items: Vec<Html> = scenarios.map(render_item).collect();

@@ -33,18 +33,18 @@ use consistory_session::Topics;
 use full_page_link::full_page_link;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
+use gloo::utils::{document, document_element, window};
 use header::{Content, Header, title};
 use notices::Notices;
 use side::SidePanel;
 use toolbar::Toolbar;
-use web_sys::Window;
 use yew::prelude::*;
 
 /// Returns the layout for the window's current width, which is measured relative to the user's font size.
-pub(crate) fn current_layout(window: &Window) -> Layout {
-    if matches_media(window, "(max-width: 40em)") {
+pub(crate) fn current_layout() -> Layout {
+    if matches_media("(max-width: 40em)") {
         Layout::Phone
-    } else if matches_media(window, "(max-width: 62.4em)") {
+    } else if matches_media("(max-width: 62.4em)") {
         Layout::Medium
     } else {
         Layout::Wide
@@ -52,9 +52,8 @@ pub(crate) fn current_layout(window: &Window) -> Layout {
 }
 
 /// Replaces the loading skeleton with the application.
-pub(crate) fn mount(window: &Window, props: AppProps) {
-    let root = window.document().and_then(|document| document.get_element_by_id("app"));
-    let Some(root) = root else { return };
+pub(crate) fn mount(props: AppProps) {
+    let Some(root) = document().get_element_by_id("app") else { return };
     root.set_inner_html("");
     yew::Renderer::<App>::with_root_and_props(root, props).render();
 }
@@ -114,8 +113,8 @@ fn Shell(props: &ShellProps) -> Html {
     // The course sets its own title.
     let is_course = store.read_view(|view| view.course.is_some());
     use_effect_with((*is_filled && !is_course).then(|| title(store)), |title| {
-        if let (Some(title), Some(document)) = (title, web_sys::window().and_then(|window| window.document())) {
-            document.set_title(title);
+        if let Some(title) = title {
+            document().set_title(title);
         }
     });
 
@@ -278,61 +277,49 @@ fn fullscreen_button(store: &Store) -> Html {
     if !fullscreen::is_available() {
         return Html::default();
     }
-    let toggle = Callback::from(|_| {
-        fullscreen::toggle();
-    });
-    icon_button(store, Icon::Fullscreen, "app.screen", toggle)
+    icon_button(store, Icon::Fullscreen, "app.screen", Callback::from(|_| _ = fullscreen::toggle()))
 }
 
 /// Returns the click handler of the skip link. It moves the focus itself, because the URL fragment identifies the run.
 fn skip_to_cluster() -> Callback<MouseEvent> {
     Callback::from(|event: MouseEvent| {
         event.prevent_default();
-        let card = web_sys::window()
-            .and_then(|window| window.document())
-            .and_then(|document| document.query_selector("#stage .card").ok().flatten());
-        focus::set(card);
+        focus::set(document().query_selector("#stage .card").ok().flatten());
     })
 }
 
 /// Opens the run of the URL whenever the user navigates within the page.
-fn listen_to_history(store: &Store) -> Option<EventListener> {
+fn listen_to_history(store: &Store) -> EventListener {
     let store = store.clone();
-    Some(EventListener::new(&web_sys::window()?.into(), "popstate", move |_| store.open_current_url()))
+    EventListener::new(&window(), "popstate", move |_| store.open_current_url())
 }
 
 /// Keeps the store's layout in step with the window's width.
-pub(crate) fn listen_to_size(store: &Store) -> Option<EventListener> {
-    let window = web_sys::window()?;
+pub(crate) fn listen_to_size(store: &Store) -> EventListener {
     let store = store.clone();
-    let resized = window.clone();
-    Some(EventListener::new(&window, "resize", move |_| {
-        let layout = current_layout(&resized);
+    EventListener::new(&window(), "resize", move |_| {
+        let layout = current_layout();
         if store.read_view(|view| view.layout) != layout {
             store.update_view(ViewChange::Layout(layout));
         }
-    }))
+    })
 }
 
 /// Publishes the page's readiness and the paused run's time, step and digest as attributes of the root element, for
 /// scripts and tests. The run's attributes are removed during playback, when they would be stale.
-fn publish_state(store: &Store) -> Option<Subscription> {
-    let root = web_sys::window()?.document()?.document_element()?;
-    let publish = {
-        let store = store.clone();
-        move || {
-            let playing = store.read_view(|view| view.playing);
-            let (time, steps, digest) =
-                store.read(|session| (session.now(), session.step().0, format!("{:016x}", session.digest())));
-            let attributes =
-                [("data-time", time.to_string()), ("data-steps", steps.to_string()), ("data-digest", digest)];
-            for (name, value) in attributes {
-                // Both calls fail only for an invalid attribute name.
-                let _ = if playing { root.remove_attribute(name) } else { root.set_attribute(name, &value) };
-            }
-            let _ = root.set_attribute("data-ready", "true");
+fn publish_state(store: &Store) -> Subscription {
+    let (root, source) = (document_element(), store.clone());
+    let publish = move || {
+        let playing = source.read_view(|view| view.playing);
+        let (time, steps, digest) =
+            source.read(|session| (session.now(), session.step().0, format!("{:016x}", session.digest())));
+        let attributes = [("data-time", time.to_string()), ("data-steps", steps.to_string()), ("data-digest", digest)];
+        for (name, value) in attributes {
+            // Both calls fail only for an invalid attribute name.
+            let _ = if playing { root.remove_attribute(name) } else { root.set_attribute(name, &value) };
         }
+        let _ = root.set_attribute("data-ready", "true");
     };
     publish();
-    Some(store.clock().subscribe_ticks(move |_| publish()))
+    store.clock().ticks.subscribe(move |_| publish())
 }

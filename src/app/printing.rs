@@ -2,7 +2,7 @@
 
 use crate::browser::url::page_url;
 use crate::dialogs::theme_colours;
-use crate::i18n::{Names, milliseconds, text};
+use crate::i18n::{milliseconds, text};
 use crate::store::settings::Theme;
 use crate::store::{Store, View};
 use consistory_kernel::ProcessId;
@@ -12,10 +12,11 @@ use consistory_session::export::Wording;
 use consistory_session::export::svg::{Colours, Snapshot};
 use consistory_session::{Command, Session};
 use gloo::events::EventListener;
+use gloo::utils::{document, document_element, window};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use web_sys::{Document, Element, HtmlElement};
+use web_sys::{Element, HtmlElement};
 
 /// The id of the print sheet, which the style sheet shows only in print.
 const SHEET_ID: &str = "still";
@@ -41,51 +42,39 @@ pub(crate) fn set_handout(handout: Option<Handout>) {
 pub(crate) fn print(class: &'static str, content: Handout) {
     REQUESTED.set(Some((class, content)));
     // A sandboxed frame may not print.
-    let _ = web_sys::window().map(|window| window.print());
+    let _ = window().print();
 }
 
 /// Builds the print sheet before every print, for the lifetime of the page.
 pub(crate) fn listen(store: &Store) {
-    let Some(window) = web_sys::window() else { return };
     let was_listening = IS_LISTENING.replace(true);
     if was_listening {
         return;
     }
-    let prepare = {
-        let store = store.clone();
-        move || {
-            // If this fails, the page is printed as it is.
-            let _ = build_sheet(&store);
-        }
-    };
+    let store = store.clone();
+    // If this fails, the page is printed as it is.
+    let prepare = move || _ = build_sheet(&store);
     let before = prepare.clone();
-    EventListener::new(&window, "beforeprint", move |_| before()).forget();
+    EventListener::new(&window(), "beforeprint", move |_| before()).forget();
     let finish = |_: &_| {
         REQUESTED.take();
         remove_sheet();
     };
-    EventListener::new(&window, "afterprint", finish).forget();
+    EventListener::new(&window(), "afterprint", finish).forget();
     // Some iframes learn that their page is being printed only through this media query.
-    if let Ok(Some(print_query)) = window.match_media("print") {
+    if let Ok(Some(print_query)) = window().match_media("print") {
         let media = print_query.clone();
         EventListener::new(&print_query, "change", move |_| if media.matches() { prepare() } else { remove_sheet() })
             .forget();
     }
 }
 
-fn document() -> Option<Document> {
-    web_sys::window()?.document()
-}
-
 fn remove_sheet() {
-    let Some(document) = document() else { return };
-    if let Some(sheet) = document.get_element_by_id(SHEET_ID) {
+    if let Some(sheet) = document().get_element_by_id(SHEET_ID) {
         sheet.remove();
     }
-    if let Some(root) = document.document_element() {
-        // Removing an attribute cannot fail.
-        let _ = root.remove_attribute(ROOT_ATTRIBUTE);
-    }
+    // Removing an attribute cannot fail.
+    let _ = document_element().remove_attribute(ROOT_ATTRIBUTE);
 }
 
 fn build_sheet(store: &Store) -> Option<()> {
@@ -97,12 +86,11 @@ fn build_sheet(store: &Store) -> Option<()> {
         None if store.hides_cluster() => return None,
         None => None,
     };
-    let document = document()?;
-    let sheet: HtmlElement = document.create_element("section").ok()?.unchecked_into();
+    let sheet: HtmlElement = document().create_element("section").ok()?.unchecked_into();
     sheet.set_id(SHEET_ID);
-    document.body()?.append_child(&sheet).ok()?;
+    document().body()?.append_child(&sheet).ok()?;
     // Print with the light theme's colours. The theme is restored before the next paint.
-    let root = document.document_element()?;
+    let root = document_element();
     root.set_attribute("data-theme", Theme::Light.tag()).ok()?;
     let colours = theme_colours(&sheet);
     root.set_attribute("data-theme", store.settings().theme.tag()).ok()?;
@@ -119,7 +107,7 @@ fn build_sheet(store: &Store) -> Option<()> {
     if is_unplayed {
         store.apply(Command::Seek { to: store.read(|session| session.timeline_outline().until) });
     }
-    let is_filled = add_run(store, &document, &sheet, &colours);
+    let is_filled = add_run(store, &sheet, &colours);
     if is_unplayed {
         store.apply(Command::Seek { to: start });
     }
@@ -136,7 +124,7 @@ fn has_no_delivery(session: &dyn Session) -> bool {
 }
 
 /// Adds the title, the caption, the pictures and the link of the current run to the sheet.
-fn add_run(store: &Store, document: &Document, sheet: &HtmlElement, colours: &Colours) -> Option<()> {
+fn add_run(store: &Store, sheet: &HtmlElement, colours: &Colours) -> Option<()> {
     let selected = store.read_view(View::selected_process);
     let language = store.settings().language;
     let viewport = Snapshot::VIEWPORT.arranged(store.read_view(|view| view.arrangement));
@@ -154,7 +142,7 @@ fn add_run(store: &Store, document: &Document, sheet: &HtmlElement, colours: &Co
         (session.story(), session.now(), pictures)
     });
     let add = |name: &str, text: &str, parent: &Element| {
-        let element = document.create_element(name).ok()?;
+        let element = document().create_element(name).ok()?;
         element.set_text_content(Some(text));
         parent.append_child(&element).ok()?;
         Some(element)
@@ -172,7 +160,7 @@ fn add_run(store: &Store, document: &Document, sheet: &HtmlElement, colours: &Co
         }
     }
     // A copy of a comparison's results keeps the consistency checkers out of the code that every page loads.
-    if let Ok(Some(results)) = document.query_selector(".versus .results") {
+    if let Ok(Some(results)) = document().query_selector(".versus .results") {
         sheet.append_child(&results.clone_node_with_deep(true).ok()?).ok()?;
     }
     if let Ok(fragment) = store.checked_link().transpose() {
@@ -204,9 +192,8 @@ pub(crate) fn draw(
     let cards = scene.cards.iter().map(|card| (card.id, card.name.clone()));
     let clients = scene.clients.iter().map(|client| (client.id, client.name.clone()));
     let names: Vec<_> = cards.chain(clients).collect();
-    let names: &Names = &names;
     let language = store.settings().language;
     let name = |id| names.iter().find(|(item, _)| *item == id).map(|(_, name)| name.clone()).unwrap_or_default();
-    let wording = Wording { sentence: &|item: &Text| text(language, names, item), name: &name };
+    let wording = Wording { sentence: &|item: &Text| text(language, &names, item), name: &name };
     snapshot.svg(viewport, &wording, colours)
 }

@@ -4,9 +4,9 @@ use crate::browser::{focus, fullscreen};
 use crate::store::{Dialog, SPEEDS, Store, View, ViewChange};
 use consistory_kernel::{DiskOutcome, Edit};
 use consistory_scene::Emphasis;
-use consistory_session::sandbox::Takeover;
 use consistory_session::{Command, Direction, EditCommand, Selection};
 use gloo::events::{EventListener, EventListenerOptions};
+use gloo::utils::document;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::TargetCast;
@@ -15,14 +15,11 @@ const FILLED_TEXT_FIELD: &str =
     ":is(textarea, input):not([type=range], [type=checkbox], [type=radio], :placeholder-shown)";
 
 /// Handles shortcuts until the returned listener is dropped.
-pub(crate) fn listen(store: &Store) -> Option<EventListener> {
-    let document = web_sys::window()?.document()?;
+pub(crate) fn listen(store: &Store) -> EventListener {
     let store = store.clone();
     let options = EventListenerOptions::enable_prevent_default();
-    let listener = EventListener::new_with_options(&document, "keydown", options, move |event| {
-        let Some(event) = event.dyn_ref::<KeyboardEvent>() else {
-            return;
-        };
+    EventListener::new_with_options(&document(), "keydown", options, move |event| {
+        let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
         if event.default_prevented() {
             return;
         }
@@ -32,8 +29,7 @@ pub(crate) fn listen(store: &Store) -> Option<EventListener> {
         } else if undo(&store, event).is_some() || (is_shortcut_candidate(&store, event) && handle_key(&store, event)) {
             event.prevent_default();
         }
-    });
-    Some(listener)
+    })
 }
 
 /// Undoes on Ctrl+Z, and redoes on Ctrl+Shift+Z or Ctrl+Y. Returns `None` if the key press was not handled, for example
@@ -87,12 +83,10 @@ pub(crate) fn is_shortcut_candidate(store: &Store, event: &KeyboardEvent) -> boo
         return false;
     }
     // Some pages of the course show no run.
-    let has_run = || web_sys::window()?.document()?.get_element_by_id("stage");
-    if store.course().is_some() && has_run().is_none() {
+    if store.course().is_some() && document().get_element_by_id("stage").is_none() {
         return false;
     }
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let Some(target) = target else { return true };
+    let Some(target) = event.target_dyn_into::<Element>() else { return true };
     let within = |selector: &str| target.closest(selector).ok().flatten().is_some();
     if within("input, textarea, select, [contenteditable], dialog, [popover]") {
         return false;
@@ -109,14 +103,11 @@ pub(crate) fn is_shortcut_candidate(store: &Store, event: &KeyboardEvent) -> boo
 
 /// Runs the shortcut for a key. Returns false if there is none.
 fn handle_key(store: &Store, event: &KeyboardEvent) -> bool {
-    let shift = event.shift_key();
+    let step_or_jump = if event.shift_key() { Command::Jump } else { Command::Step };
     match event.key().as_str() {
-        " " => {
-            let playing = store.read_view(|view| view.playing);
-            store.update_view(ViewChange::Play(!playing));
-        }
-        "ArrowLeft" => navigate(store, Direction::Back, shift),
-        "ArrowRight" => navigate(store, Direction::Forward, shift),
+        " " => store.update_view(ViewChange::Play(!store.read_view(|view| view.playing))),
+        "ArrowLeft" => store.navigate(step_or_jump(Direction::Back)),
+        "ArrowRight" => store.navigate(step_or_jump(Direction::Forward)),
         // Most browsers leave full screen on Escape by themselves.
         "Escape" if fullscreen::exit().is_some() => {}
         "Escape" => store.update_view(ViewChange::Select(None)),
@@ -137,10 +128,6 @@ fn move_in_list(event: &KeyboardEvent) -> Option<()> {
     };
     focus::set(other.and_then(|other| other.query_selector("button").ok().flatten()));
     Some(())
-}
-
-fn navigate(store: &Store, direction: Direction, notable: bool) {
-    store.navigate(if notable { Command::Jump(direction) } else { Command::Step(direction) });
 }
 
 fn letter_command(store: &Store, letter: &str) -> bool {
@@ -166,10 +153,7 @@ fn restart_leader(store: &Store) {
     let scene = store.read(|session| session.scene());
     let leader = scene.cards.iter().find(|card| card.emphasis == Emphasis::Strong);
     if let Some(leader) = leader {
-        store.as_one_action(Takeover::Conflicting, || {
-            store.edit(Edit::Crash(leader.id, DiskOutcome::Kept));
-            store.edit(Edit::Restart(leader.id));
-        });
+        store.edit_together([Edit::Crash(leader.id, DiskOutcome::Kept), Edit::Restart(leader.id)]);
         store.update_view(ViewChange::Select(Some(Selection::Process(leader.id))));
     }
 }

@@ -1,34 +1,26 @@
 //! Tells a background task that its result is no longer wanted.
 
-use std::cell::Cell;
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
 /// Held by whoever wants the result of a task. Dropping it cancels the task.
 #[derive(Default)]
-pub(crate) struct CancelOnDrop(CancellationToken);
+pub(crate) struct CancelOnDrop(Rc<()>);
 
 /// Held by a task. The task checks the token whenever it resumes, and stops if the token is cancelled.
-#[derive(Clone, Default)]
-pub(crate) struct CancellationToken(Rc<Cell<bool>>);
+#[derive(Clone)]
+pub(crate) struct CancellationToken(Weak<()>);
 
 impl CancelOnDrop {
     /// Returns a token for the task.
     pub(crate) fn token(&self) -> CancellationToken {
-        self.0.clone()
-    }
-}
-
-impl Drop for CancelOnDrop {
-    fn drop(&mut self) {
-        let Self(CancellationToken(is_cancelled)) = self;
-        is_cancelled.set(true);
+        CancellationToken(Rc::downgrade(&self.0))
     }
 }
 
 impl CancellationToken {
     /// Returns whether the task should stop.
     pub(crate) fn is_cancelled(&self) -> bool {
-        self.0.get()
+        self.0.strong_count() == 0
     }
 }
 

@@ -48,8 +48,7 @@ pub(crate) fn download(name: &str, content: &[u8], media_type: &str) -> Option<(
 
 /// Downloads a URL as a file.
 pub(crate) fn download_url(name: &str, url: &str) -> Option<()> {
-    let document = web_sys::window()?.document()?;
-    let anchor: HtmlElement = document.create_element("a").ok()?.dyn_into().ok()?;
+    let anchor: HtmlElement = gloo::utils::document().create_element("a").ok()?.dyn_into().ok()?;
     anchor.set_attribute("href", url).ok()?;
     anchor.set_attribute("download", name).ok()?;
     anchor.click();

@@ -5,12 +5,14 @@
 //! late for that: after a long render, Yew lets the browser paint and handle keys before it runs the effects.
 
 use gloo::events::EventListener;
+use gloo::utils::document;
 use js_sys::{Array, Reflect};
 use std::cell::RefCell;
+use std::iter::successors;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{Document, Element, FocusOptions, HtmlElement, MutationObserver, MutationObserverInit, NodeList};
+use web_sys::{Element, FocusOptions, HtmlElement, MutationObserver, MutationObserverInit, NodeList};
 
 /// The maximum length of the focus history.
 const HISTORY_MAX: usize = 8;
@@ -46,7 +48,6 @@ impl Drop for FocusKeeper {
 
 /// Starts to record the focus history and to watch for removed and hidden elements.
 pub(crate) fn listen() -> Option<FocusKeeper> {
-    let document = web_sys::window()?.document()?;
     // Restore the focus before the next paint, because rendering may go on for longer.
     let callback = Closure::<dyn Fn(Array)>::new(|mutations| restore(&mutations));
     let observer = MutationObserver::new(callback.as_ref().unchecked_ref()).ok()?;
@@ -54,29 +55,25 @@ pub(crate) fn listen() -> Option<FocusKeeper> {
     options.set_child_list(true);
     options.set_attribute_filter(&Array::of1(&JsValue::from_str("hidden")));
     options.set_subtree(true);
-    observer.observe_with_options(&document, &options).ok()?;
-    if let Some(element) = document.active_element()
-        && !is_focus_lost(&document)
+    observer.observe_with_options(&document(), &options).ok()?;
+    if let Some(element) = document().active_element()
+        && !is_focus_lost()
     {
         remember(element);
     }
-    let gained = EventListener::new(&document, "focusin", |event| {
+    let gained = EventListener::new(&document(), "focusin", |event| {
         let Some(element) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else { return };
         remember(element);
     });
     let pending = observer.clone();
-    let lost = EventListener::new(&document, "focusout", move |_| {
+    let lost = EventListener::new(&document(), "focusout", move |_| {
         // Some browsers fire this event while an element is being removed. The removal completes before this task runs.
         let pending = pending.clone();
         spawn_local(async move {
             restore(&pending.take_records());
             let was_blurred =
                 HISTORY.with_borrow(|history| history.last().is_some_and(|record| record.element.is_connected()));
-            if was_blurred
-                && web_sys::window()
-                    .and_then(|window| window.document())
-                    .is_some_and(|document| is_focus_lost(&document))
-            {
+            if was_blurred && is_focus_lost() {
                 HISTORY.with_borrow_mut(Vec::clear);
             }
         });
@@ -85,12 +82,7 @@ pub(crate) fn listen() -> Option<FocusKeeper> {
 }
 
 fn remember(element: Element) {
-    let mut previous = element.previous_element_sibling();
-    let mut position = 0;
-    while let Some(sibling) = previous {
-        position += 1;
-        previous = sibling.previous_element_sibling();
-    }
+    let position = successors(element.previous_element_sibling(), Element::previous_element_sibling).map(|_| 1).sum();
     HISTORY.with_borrow_mut(|history| {
         history.retain(|record| record.element != element);
         if history.len() >= HISTORY_MAX {
@@ -104,13 +96,15 @@ fn remember(element: Element) {
 /// removed or hidden, moves the focus to a fallback.
 fn restore(mutations: &Array) {
     let Some(last) = HISTORY.with_borrow(|history| Some(history.last()?.element.clone())) else { return };
-    let Some(document) = web_sys::window().and_then(|window| window.document()).filter(is_focus_lost) else { return };
+    if !is_focus_lost() {
+        return;
+    }
     // The body also has the focus while the user is moving it.
     if last.is_connected() && !is_hidden(&last) && !mutations.iter().any(|mutation| has_removed(&mutation, &last)) {
         return;
     }
     set(Some(last));
-    if !is_focus_lost(&document) {
+    if !is_focus_lost() {
         return;
     }
     let mut history = HISTORY.take();
@@ -119,12 +113,12 @@ fn restore(mutations: &Array) {
     for element in neighbour.into_iter().chain(previous) {
         // The element may have been removed because the user has scrolled away from it.
         set_in_place(element.dyn_into().ok());
-        if !is_focus_lost(&document) {
+        if !is_focus_lost() {
             return;
         }
     }
     // Do not fall back to a button: the key that closed a dialog would activate it.
-    if let Some(main) = document.query_selector("main").ok().flatten() {
+    if let Some(main) = document().query_selector("main").ok().flatten() {
         // If this fails, the focus stays on the body.
         let _ = main.set_attribute("tabindex", "-1");
         set_in_place(main.dyn_into().ok());
@@ -139,9 +133,9 @@ fn has_removed(mutation: &JsValue, element: &Element) -> bool {
 }
 
 /// Returns whether no element has the focus, or only a hidden one, which loses it in the next frame.
-fn is_focus_lost(document: &Document) -> bool {
-    let is_body = |element: &Element| element.dyn_ref::<HtmlElement>() == document.body().as_ref();
-    document.active_element().is_none_or(|element| is_body(&element) || is_hidden(&element))
+fn is_focus_lost() -> bool {
+    let is_body = |element: &Element| element.dyn_ref::<HtmlElement>() == document().body().as_ref();
+    document().active_element().is_none_or(|element| is_body(&element) || is_hidden(&element))
 }
 
 fn is_hidden(element: &Element) -> bool {
@@ -153,11 +147,7 @@ fn neighbour(record: &FocusRecord) -> Option<Element> {
     let children = record.parent.as_ref().filter(|parent| parent.is_connected())?.children();
     let near = [Some(record.position), record.position.checked_sub(1)];
     near.into_iter().flatten().filter_map(|position| children.item(position)).find_map(|child| {
-        if child.matches(TAB_STOPS).unwrap_or(false) {
-            Some(child)
-        } else {
-            child.query_selector(TAB_STOPS).ok().flatten()
-        }
+        if child.matches(TAB_STOPS) == Ok(true) { Some(child) } else { child.query_selector(TAB_STOPS).ok()? }
     })
 }
 

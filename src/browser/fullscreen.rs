@@ -7,7 +7,7 @@ use web_sys::Document;
 
 /// Returns the document if it may enter full screen. It may not on an iPhone, or in an iframe without permission.
 fn document() -> Option<Document> {
-    web_sys::window()?.document().filter(Document::fullscreen_enabled)
+    Some(gloo::utils::document()).filter(Document::fullscreen_enabled)
 }
 
 /// Exits full screen. Returns `None` if the page is not in full screen.

@@ -1,9 +1,10 @@
 //! Element sizes, the font size and media queries.
 
 use gloo::events::EventListener;
+use gloo::utils::{document_element, window};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use web_sys::{HtmlElement, ResizeObserver, Window};
+use web_sys::{HtmlElement, ResizeObserver};
 
 /// Reports the size of an element until dropped.
 pub(crate) struct SizeObserver {
@@ -33,9 +34,7 @@ impl Drop for SizeObserver {
 /// Returns the root's font size relative to the default of 16 pixels. The user's settings and full screen change it.
 pub(crate) fn font_scale() -> f64 {
     const DEFAULT_PX: f64 = 16.0;
-    let window = web_sys::window();
-    let root = window.as_ref().and_then(|window| window.document()?.document_element());
-    let style = root.and_then(|root| window?.get_computed_style(&root).ok().flatten());
+    let style = window().get_computed_style(&document_element()).ok().flatten();
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
     // `parseFloat` ignores the unit, which is always `px`.
     let size = size.map(|size| js_sys::parse_float(&size)).filter(|size| size.is_finite());
@@ -43,17 +42,15 @@ pub(crate) fn font_scale() -> f64 {
 }
 
 /// Returns whether a media query currently matches.
-pub(crate) fn matches_media(window: &Window, media: &str) -> bool {
-    let list = window.match_media(media).ok().flatten();
-    list.is_some_and(|list| list.matches())
+pub(crate) fn matches_media(media: &str) -> bool {
+    window().match_media(media).ok().flatten().is_some_and(|list| list.matches())
 }
 
 /// Calls `listener` when the device switches between light and dark mode, or turns forced colours on or off.
 pub(crate) fn on_colour_scheme_change(listener: impl Fn() + Clone + 'static) -> Vec<EventListener> {
-    let window = web_sys::window();
     ["(prefers-color-scheme: dark)", "(forced-colors: active)"]
         .iter()
-        .filter_map(|query| window.as_ref()?.match_media(query).ok().flatten())
+        .filter_map(|query| window().match_media(query).ok().flatten())
         .map(|list| {
             let listener = listener.clone();
             EventListener::new(&list, "change", move |_| listener())

@@ -2,10 +2,11 @@
 
 use super::focus;
 use gloo::events::{EventListener, EventListenerOptions};
+use gloo::utils::document;
 use js_sys::{Date, JsString, Reflect};
 use std::cell::RefCell;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Document, Element, Event, HtmlElement, KeyboardEvent};
+use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
 
 /// The maximum pause between the keystrokes of one type-ahead search, in milliseconds.
 const TYPE_AHEAD_MS: f64 = 700.0;
@@ -28,13 +29,10 @@ pub(crate) fn listen() {
             let _ = Reflect::set(&menu, &JsValue::from_str("left"), &JsValue::from(menu.scroll_top()));
         }
     });
-    let toggle = {
-        let document = document.clone();
-        EventListener::new_with_options(&document.clone(), "toggle", options, move |event| {
-            let Some(menu) = menu_of(event) else { return };
-            if is_opening(event) { show(&menu) } else { restore_focus(&document, &menu) }
-        })
-    };
+    let toggle = EventListener::new_with_options(&document, "toggle", options, |event| {
+        let Some(menu) = menu_of(event) else { return };
+        if is_opening(event) { show(&menu) } else { restore_focus(&menu) }
+    });
     let type_ahead = RefCell::new(TypeAhead::default());
     let options = EventListenerOptions::enable_prevent_default();
     let keydown = EventListener::new_with_options(&document, "keydown", options, move |event| {
@@ -76,21 +74,19 @@ pub(crate) fn show(menu: &Element) {
 
 /// Calls [`show`] if the menu is open. For menus whose items arrive after they were opened.
 pub(crate) fn show_if_open(id: &str) {
-    let menu =
-        web_sys::window().and_then(|window| window.document()).and_then(|document| document.get_element_by_id(id));
     // A closed menu has no height.
-    if let Some(menu) = menu.filter(|menu| menu.client_height() > 0) {
+    if let Some(menu) = document().get_element_by_id(id).filter(|menu| menu.client_height() > 0) {
         show(&menu);
     }
 }
 
 /// Returns the focus to a menu's button, unless it has moved elsewhere.
-fn restore_focus(document: &Document, menu: &Element) {
-    let active = document.active_element();
+fn restore_focus(menu: &Element) {
+    let active = document().active_element();
     let is_lost = active.is_none_or(|active| active.tag_name() == "BODY" || menu.contains(Some(&active)));
     if is_lost {
         let button = ["[popovertarget='", &menu.id(), "']:not([popovertargetaction])"].concat();
-        focus::set(document.query_selector(&button).ok().flatten());
+        focus::set(document().query_selector(&button).ok().flatten());
     }
 }
 
@@ -105,13 +101,7 @@ fn handle_key(event: &KeyboardEvent, type_ahead: &mut TypeAhead) -> Option<()> {
     let current = items.iter().position(|item| item.contains(Some(&target)))?;
     let last = items.len().checked_sub(1)?;
     let to = match event.key().as_str() {
-        "ArrowDown" => {
-            if current == last {
-                0
-            } else {
-                current + 1
-            }
-        }
+        "ArrowDown" => (current + 1) % items.len(),
         "ArrowUp" => current.checked_sub(1).unwrap_or(last),
         "Home" => 0,
         "End" => last,

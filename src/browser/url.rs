@@ -2,9 +2,10 @@
 
 use consistory_session::TOUR;
 use consistory_session::words::Language;
+use gloo::utils::{document, document_element, window};
 use std::cell::RefCell;
 use wasm_bindgen::JsValue;
-use web_sys::{UrlSearchParams, Window};
+use web_sys::UrlSearchParams;
 
 /// The fragment of the catalog, which is shown over the open run. A query may follow it.
 pub(crate) const CATALOG: &str = "#/catalog";
@@ -42,7 +43,7 @@ pub(crate) fn fragment_parameter(name: &str) -> Option<String> {
 /// Returns the target of a link to a question: its plain page, or else its address in this application. Only a release has
 /// plain pages, like the manual, and they are not kept for offline use.
 pub(crate) fn question(id: &str, language: Language) -> String {
-    if manual().is_some() && web_sys::window().is_some_and(|window| window.navigator().on_line()) {
+    if manual().is_some() && window().navigator().on_line() {
         format!("questions/{}/{id}.html", language.tag())
     } else {
         format!("{COURSE}/question/{id}")
@@ -123,8 +124,7 @@ pub(crate) fn is_autoplay_off() -> bool {
 
 /// Returns the URL of the manual. Only a release has one, and names it in its `index.html`.
 pub(crate) fn manual() -> Option<String> {
-    let link = web_sys::window()?.document()?.query_selector("link[rel=help]").ok()??;
-    link.get_attribute("href")
+    document().query_selector("link[rel=help]").ok()??.get_attribute("href")
 }
 
 /// Returns whether the page is embedded without a run, because its host is going to send a scenario.
@@ -139,12 +139,11 @@ pub(crate) fn param(name: &str) -> Option<String> {
 
 /// Sets or removes a query parameter. Returns `None` if the URL was not changed.
 pub(crate) fn set_param(name: &str, new_value: Option<&str>) -> Option<()> {
-    let window = web_sys::window()?;
     if value(name).as_deref() == new_value {
         return None;
     }
-    let url = web_sys::Url::new(&window.location().href().ok()?).ok()?;
-    let history = window.history().ok()?;
+    let url = web_sys::Url::new(&window().location().href().ok()?).ok()?;
+    let history = window().history().ok()?;
     match new_value {
         Some(new_value) => url.search_params().set(name, new_value),
         None => url.search_params().delete(name),
@@ -152,8 +151,9 @@ pub(crate) fn set_param(name: &str, new_value: Option<&str>) -> Option<()> {
     history.replace_state_with_url(&history.state().ok()?, "", Some(&url.href())).ok()
 }
 
-fn value(name: &str) -> Option<String> {
-    query(&web_sys::window()?)?.get(name)
+/// Returns a query parameter as it is written.
+pub(crate) fn value(name: &str) -> Option<String> {
+    UrlSearchParams::new_with_str(&window().location().search().ok()?).ok()?.get(name)
 }
 
 fn is_false(value: &str) -> bool {
@@ -167,18 +167,18 @@ pub(crate) fn is_autoplay_on() -> bool {
 
 /// Returns the state of the current history entry, which holds what the URL cannot.
 pub(crate) fn history_state() -> Option<String> {
-    web_sys::window()?.history().ok()?.state().ok()?.as_string()
+    window().history().ok()?.state().ok()?.as_string()
 }
 
 /// Returns the page's URL without its query and fragment.
 pub(crate) fn page_url() -> String {
-    let href = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
+    let href = window().location().href().unwrap_or_default();
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
 /// Returns the relative URL of the simulator if this document is a static essay, whose own fragments name only its sections.
 pub(crate) fn simulator() -> Option<String> {
-    web_sys::window()?.document()?.document_element()?.get_attribute("data-simulator")
+    document_element().get_attribute("data-simulator")
 }
 
 /// Returns the target of a link to one of the simulator's fragments.
@@ -201,7 +201,7 @@ pub(crate) fn full_page(fragment: &str) -> String {
 
 /// Returns the URL's hash, including the `#`.
 pub(crate) fn hash() -> String {
-    web_sys::window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
+    window().location().hash().unwrap_or_default()
 }
 
 /// The reason why the URL was not changed.
@@ -240,7 +240,7 @@ impl AddressBar {
         if !self.is_writable {
             return Err(WriteError::Refused);
         }
-        let history = web_sys::window().and_then(|window| window.history().ok()).ok_or(WriteError::Refused)?;
+        let history = window().history().map_err(|_| WriteError::Refused)?;
         let state = state.map_or(JsValue::NULL, JsValue::from_str);
         let url = Some(if fragment.starts_with('#') { fragment } else { "#" });
         // A sandbox may forbid this. The URL then stays unchanged, but the run is still open.
@@ -257,10 +257,4 @@ impl AddressBar {
     pub(crate) fn read(&self) {
         self.known.replace(hash());
     }
-}
-
-/// Returns the URL's query parameters.
-pub(crate) fn query(window: &Window) -> Option<UrlSearchParams> {
-    let search = window.location().search().ok()?;
-    UrlSearchParams::new_with_str(&search).ok()
 }

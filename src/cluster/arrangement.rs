@@ -1,7 +1,7 @@
 //! A diagram of replicated logs can arrange its nodes in a ring or in rows. This is the switch between the two.
 
 use super::figure::shown_diagram;
-use crate::store::{Store, ViewChange};
+use crate::store::Store;
 use crate::ui::elements::aria_bool;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::diagram::Arrangement;
@@ -30,7 +30,7 @@ pub(crate) fn ArrangementSwitch() -> Html {
 /// Switches the arrangement. If the user has written captions for the run, the arrangement is also stored in the
 /// run's link, so that readers see the picture that the captions describe.
 fn arrange(store: &Store, arrangement: Arrangement) {
-    store.update_view(ViewChange::Arrange(Some(arrangement)));
+    store.edit_view(|view| view.arrangement = Some(arrangement));
     let has_user_captions = || store.read_run(LiveRun::has_own_steps) == Some(true);
     if store.is_full_page() && has_user_captions() {
         store.write_run(|run| run.keep_arrangement(arrangement));

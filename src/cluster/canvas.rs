@@ -37,7 +37,7 @@ pub(crate) fn context_of(canvas: &HtmlCanvasElement) -> Option<CanvasRenderingCo
 
 /// Returns what `draw` paints on a new square canvas, row by row, or `None` if the browser provides no pixel data.
 pub(crate) fn rasterise(side: u32, draw: &dyn Fn(&CanvasRenderingContext2d)) -> Option<Vec<Pixel>> {
-    let canvas: HtmlCanvasElement = web_sys::window()?.document()?.create_element("canvas").ok()?.dyn_into().ok()?;
+    let canvas: HtmlCanvasElement = gloo::utils::document().create_element("canvas").ok()?.dyn_into().ok()?;
     canvas.set_width(side);
     canvas.set_height(side);
     let context = context_of(&canvas)?;

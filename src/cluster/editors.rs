@@ -35,7 +35,7 @@ pub(super) fn editors(store: &Store, figure: &Figure) -> Html {
 pub(super) fn use_size_while_typing(size: (i32, i32)) -> (i32, i32) {
     let layout_size = use_ref(|| Cell::new(size));
     let is_typing = || {
-        let focused = web_sys::window().and_then(|window| window.document()?.active_element());
+        let focused = gloo::utils::document().active_element();
         focused.is_some_and(|element| element.matches(".editor input, .prompt textarea").unwrap_or(false))
     };
     let (width, height) = size;

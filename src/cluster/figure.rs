@@ -155,8 +155,7 @@ fn filling_viewport(store: &Store, (width, height): (i32, i32), font_scale: f64,
 /// Returns whether buttons cover the top of the view. An embed and the full-screen mode have buttons there. A lesson
 /// may have a button there that resizes the figure.
 fn has_buttons(store: &Store) -> bool {
-    let document = web_sys::window().and_then(|window| window.document());
-    let lesson_button = document.and_then(|document| document.query_selector(".course-resize").ok()?);
+    let lesson_button = gloo::utils::document().query_selector(".course-resize").ok().flatten();
     store.settings().embedded
         || fullscreen::is_active()
         || lesson_button.is_some_and(|button| button.client_width() > 0)

@@ -11,7 +11,9 @@ use consistory_scene::layout::Point;
 use consistory_scene::{Scene, Status, text};
 use consistory_session::{EditCommand, Topics};
 use gloo::timers::callback::Timeout;
+use gloo::utils::window;
 use std::cell::Cell;
+use wasm_bindgen::JsValue;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -81,13 +83,10 @@ pub(crate) fn NodeMenu(NodeMenuProps { target }: &NodeMenuProps) -> Html {
 fn show(element: &HtmlElement, place: Point) {
     // Fails only if the popover is already open.
     let _ = element.show_popover();
-    let Some(window) = web_sys::window() else { return };
-    let length = |value: Result<wasm_bindgen::JsValue, wasm_bindgen::JsValue>| {
-        value.ok().and_then(|value| value.as_f64()).unwrap_or(0.0)
-    };
+    let length = |value: Result<JsValue, JsValue>| value.ok().and_then(|value| value.as_f64()).unwrap_or(0.0);
     let inside = |at: f64, size: i32, available: f64| at.min(available - f64::from(size) - EDGE).max(EDGE);
-    let left = inside(place.x, element.offset_width(), length(window.inner_width()));
-    let top = inside(place.y, element.offset_height(), length(window.inner_height()));
+    let left = inside(place.x, element.offset_width(), length(window().inner_width()));
+    let top = inside(place.y, element.offset_height(), length(window().inner_height()));
     // Pixel lengths are always valid.
     let _ = element.style().set_property("left", &format!("{left:.1}px"));
     let _ = element.style().set_property("top", &format!("{top:.1}px"));

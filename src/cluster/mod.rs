@@ -345,7 +345,7 @@ fn use_painting(store: &Store, renderer: &Renderer, canvas: &NodeRef) {
             if let Some(canvas) = canvas.cast::<HtmlCanvasElement>() {
                 renderer.mount(canvas);
             }
-            let frames = store.clock().subscribe_frames({
+            let frames = store.clock().frames.subscribe({
                 let store = store.clone();
                 let renderer = renderer.clone();
                 move |time| renderer.paint(&store, time)

@@ -52,9 +52,8 @@ pub(crate) fn PartitionButton(PartitionButtonProps { label, is_drawing }: &Parti
     use_effect_with(is_on, {
         let is_drawing = is_drawing.setter();
         move |is_on| {
-            let window = if *is_on { web_sys::window() } else { None };
-            let escape = window.map(|window| {
-                EventListener::new(&window, "keydown", move |event| {
+            let escape = is_on.then(|| {
+                EventListener::new(&gloo::utils::window(), "keydown", move |event| {
                     if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape") {
                         is_drawing.set(false);
                     }

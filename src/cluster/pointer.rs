@@ -14,7 +14,6 @@ use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::Timeout;
 use std::cell::RefCell;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, PointerEvent};
 use yew::prelude::*;
 
@@ -211,6 +210,5 @@ pub(crate) fn prevent_scrolling(view: &Element, gesture: &UseStateHandle<Gesture
 const CONTROLS: &str = "button, a, input, select, .prompt, .client, .message-toolbar, .stage-menu, .card-actions, .drawing-control, .choice-stack";
 
 fn is_on(event: &PointerEvent, controls: &str) -> bool {
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    target.is_some_and(|target| target.closest(controls).ok().flatten().is_some())
+    event.target_dyn_into::<Element>().is_some_and(|target| target.closest(controls).ok().flatten().is_some())
 }

@@ -11,6 +11,7 @@ use consistory_scene::figure::{
 use consistory_scene::layout::Point;
 use consistory_scene::{Message, Rect, Scene, Text};
 use consistory_session::Selection;
+use gloo::utils::window;
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::{HtmlCanvasElement, HtmlElement, MouseEvent, PointerEvent};
@@ -96,8 +97,7 @@ impl Renderer {
 
     /// Reads the colours that apply to `probe`.
     pub(crate) fn recolour(&self, probe: &HtmlElement) {
-        let Some(window) = web_sys::window() else { return };
-        let palette = Palette::read(&window, probe);
+        let palette = Palette::read(&window(), probe);
         let mut inner = self.0.borrow_mut();
         inner.is_laid_out = false;
         if let Some(painter) = &mut inner.painter {
@@ -154,7 +154,7 @@ impl Renderer {
             faces: &backdrop.figure.faces,
             time,
             real_ms: if painter.has_transitions() { real_ms() } else { 0.0 },
-            pixel_ratio: inner.magnification * web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()),
+            pixel_ratio: inner.magnification * window().device_pixel_ratio(),
             selected: match store.read_view(|view| view.selection) {
                 Some(Selection::Message(id)) => Some(id),
                 Some(Selection::Process(_) | Selection::Step(_) | Selection::Entry(..)) | None => None,
@@ -189,7 +189,7 @@ fn lay_out(store: &Store, backdrop: &Backdrop) -> MessageLayer {
 }
 
 fn real_ms() -> f64 {
-    web_sys::window().and_then(|window| window.performance()).map_or(0.0, |clock| clock.now())
+    window().performance().map_or(0.0, |clock| clock.now())
 }
 
 /// Returns whether anything on the canvas moves visibly between two times: a message, or the end of a timer.

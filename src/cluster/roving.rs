@@ -7,7 +7,6 @@ use consistory_kernel::ProcessId;
 use consistory_scene::figure::Layout;
 use consistory_session::Selection;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};
 use yew::prelude::*;
 
@@ -58,8 +57,7 @@ pub(crate) fn on_focus(tab_stop: UseStateSetter<Option<ProcessId>>) -> Callback<
 }
 
 fn card_of(event: &Event) -> Option<Element> {
-    let target = event.target()?.dyn_into::<Element>().ok()?;
-    target.closest(".card").ok().flatten()
+    event.target_dyn_into::<Element>()?.closest(".card").ok().flatten()
 }
 
 fn process_of(card: &Element) -> Option<ProcessId> {

@@ -78,7 +78,7 @@ pub(crate) fn MessageToolbar(props: &MessageToolbarProps) -> Html {
         let node = node.clone();
         let renderer = props.renderer.clone();
         move |&id| {
-            let frames = store.clock().subscribe_frames(move |_| {
+            let frames = store.clock().frames.subscribe(move |_| {
                 if let Some(element) = node.cast::<HtmlElement>() {
                     place(&element, &renderer, id);
                 }

@@ -1,7 +1,7 @@
 //! The status line above the cluster. It reports a failure of the run up to the current time, or says why the run does
 //! not match the editor's text.
 
-use crate::store::{NoticeKind, Store, ViewChange};
+use crate::store::{NoticeKind, Store};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_programs::Inspection;
 use consistory_session::Topics;
@@ -34,7 +34,7 @@ pub(super) fn Status(&StatusProps { note }: &StatusProps) -> Html {
     let is_raft = store.read(|session| Inspection::of(session).is_some_and(|run| run.is_raft()));
     use_effect_with((store.clone(), is_raft.then(|| store.run_id())), |(store, run)| {
         if let Some(run) = run {
-            store.update_view(ViewChange::Narrate(*run));
+            store.edit_view(|view| view.narrated_run = Some(*run));
         }
     });
     // A broken rule of Raft is not repeated here: the caption reports it, and the editor marks its line.

@@ -391,7 +391,7 @@ fn problem(key: &'static str) -> SessionError {
 
 /// Scrolls to the bottom of the page, where a narrow layout has the run.
 pub(super) fn scroll_to_run() {
-    if let Some(page) = web_sys::window().and_then(|window| window.document()?.query_selector(".app.program").ok()?) {
+    if let Ok(Some(page)) = gloo::utils::document().query_selector(".app.program") {
         page.set_scroll_top(page.scroll_height());
     }
 }

@@ -246,7 +246,7 @@ fn Script() -> Html {
 const STORAGE_KEY: &str = "consistory.before-comparison";
 
 fn storage() -> Option<Storage> {
-    web_sys::window()?.session_storage().ok()?
+    gloo::utils::window().session_storage().ok()?
 }
 
 /// Keeps the run from before the comparison for the case of a reload.

@@ -33,8 +33,8 @@ impl Side {
             follow_topics(leader, &store),
             follow_settings(leader, &store),
             forward_dialogs(leader, &store),
-            leader.clock().subscribe_frames(move |now| for_frames.clock().notify_frame(now)),
-            leader.clock().subscribe_ticks(move |now| for_ticks.clock().notify_tick(now)),
+            leader.clock().frames.subscribe(move |now| for_frames.clock().frames.notify(now)),
+            leader.clock().ticks.subscribe(move |now| for_ticks.clock().ticks.notify(now)),
         ];
         Self { name: run.name.clone(), store, _subscriptions: subscriptions }
     }

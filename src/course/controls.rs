@@ -87,7 +87,7 @@ pub(super) fn use_task_checks(store: &Store, step: &Step, record: &Record<Lesson
         store.request_frame();
         // `store` moves into the closure below, so `clock()` must be called on a clone.
         let clock_owner = store.clone();
-        Some(clock_owner.clock().subscribe_ticks(move |now| {
+        Some(clock_owner.clock().ticks.subscribe(move |now| {
             for (key, task) in &pending {
                 if now >= end && store.read_run(|run| task.is_done(run)) == Some(true) {
                     record.update(|record| _ = record.tasks.insert(key.clone()));

@@ -137,11 +137,7 @@ pub(crate) fn layout_classes(store: &Store) -> Classes {
 
 #[hook]
 pub(crate) fn use_title(title: &str) {
-    use_effect_with(title.to_owned(), |title| {
-        if let Some(document) = web_sys::window().and_then(|window| window.document()) {
-            document.set_title(&format!("{title} – Consistory"));
-        }
-    });
+    use_effect_with(title.to_owned(), |title| gloo::utils::document().set_title(&format!("{title} – Consistory")));
 }
 
 /// Returns the reference for a heading. Whenever `content` changes, its panel scrolls to the top and it gets the focus, so

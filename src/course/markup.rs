@@ -161,7 +161,7 @@ pub(super) fn second_view(staging: &Staging) -> Html {
 /// Renders the button that scrolls to the question and focuses it. A small screen has no room for it below the text.
 pub(super) fn question_button(store: &Store) -> Html {
     let onclick = Callback::from(|_| {
-        if let Some(question) = web_sys::window().and_then(|one| one.document()?.get_element_by_id("course-question")) {
+        if let Some(question) = gloo::utils::document().get_element_by_id("course-question") {
             reveal(&question);
             focus::set_in_place(question.dyn_into().ok());
         }

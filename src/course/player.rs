@@ -133,7 +133,7 @@ pub(super) fn use_player(
         let (store, phase) = (store.clone(), phase.setter());
         move |()| {
             let source = store.clone();
-            let ticks = source.clock().subscribe_ticks(move |_| observe(&store, &shown, &phase));
+            let ticks = source.clock().ticks.subscribe(move |_| observe(&store, &shown, &phase));
             move || drop(ticks)
         }
     });
@@ -143,7 +143,7 @@ pub(super) fn use_player(
 
 fn wait_for_answer(store: &Store, shown: &RefCell<Option<Shown>>, is_open: bool) {
     let end = shown.borrow().as_ref().map(|shown| shown.end);
-    store.update_view(ViewChange::Question(end.filter(|_| is_open)));
+    store.edit_view(|view| view.question = end.filter(|_| is_open));
 }
 
 /// Shows a clip. Returns the time of its start, and its end.
@@ -164,7 +164,7 @@ fn open(store: &Store, clip: &Clip, staging: &Staging, opening: Opening) -> Resu
     show(store, run, end.time, CLIP_MAX);
     store.set_viewer(viewer.map(|node| Viewer { node, is_revealed: false, is_deciding: staging.is_deciding }));
     store.update_view(ViewChange::Speed(speed));
-    store.update_view(ViewChange::Detail(if let Some(illustration) = staging.illustration {
+    let detail = if let Some(illustration) = staging.illustration {
         Detail::Illustration(illustration)
     } else if staging.history.is_some() {
         Detail::Absent
@@ -174,8 +174,9 @@ fn open(store: &Store, clip: &Clip, staging: &Staging, opening: Opening) -> Resu
         Detail::Cards
     } else {
         Detail::Diagram(selected)
-    }));
-    store.update_view(ViewChange::LessonSettings(staging.settings.clone()));
+    };
+    store.edit_view(|view| view.detail = detail);
+    store.edit_view(|view| view.lesson_settings.clone_from(&staging.settings));
     store.update_view(ViewChange::Play(plays));
     Ok((start, end))
 }

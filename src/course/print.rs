@@ -73,5 +73,5 @@ pub(super) fn use_handout<F: Fn(&Store, &dyn Printer) -> String + 'static>(store
 
 pub(super) fn print() {
     // A sandbox may forbid this. The browser's own command still works there.
-    let _ = web_sys::window().map(|window| window.print());
+    let _ = gloo::utils::window().print();
 }

@@ -2,7 +2,7 @@
 
 use crate::browser::storage;
 use crate::store::Store;
-use crate::ui::draft::{delete_drafts, storing_window};
+use crate::ui::draft::{delete_drafts, stores_work};
 use consistory_course::Progress;
 use consistory_scene::Text;
 use std::cell::RefCell;
@@ -22,7 +22,7 @@ pub(crate) fn read(store: &Store) -> Progress {
     if let Some((progress, _)) = UNSTORED.with_borrow(Clone::clone) {
         return progress;
     }
-    let stored = storing_window(store).and_then(|window| storage::get(&window, STORAGE_KEY));
+    let stored = if stores_work(store) { storage::get(STORAGE_KEY) } else { None };
     stored.map_or_else(Progress::default, |text| {
         Progress::from_json(text.as_bytes()).unwrap_or_else(|_| {
             // What a later version has written is not overwritten.
@@ -48,8 +48,8 @@ pub(super) fn reset(store: &Store) {
 
 /// Stores the progress. It is kept in memory if that fails, or if there already is a `reason` not to store it.
 fn write(store: &Store, progress: Progress, reason: Option<Text>) {
-    let window = if reason.is_none() { storing_window(store) } else { None };
-    if !window.is_some_and(|window| storage::set(&window, STORAGE_KEY, &progress.to_json())) {
+    let is_stored = reason.is_none() && stores_work(store) && storage::set(STORAGE_KEY, &progress.to_json());
+    if !is_stored {
         UNSTORED.set(Some((progress, reason.unwrap_or_else(|| Text::key("course.progress.unstored")))));
     }
 }

@@ -24,12 +24,11 @@ thread_local! {
 /// Asks the host page, if there is one, for the stored state of the assigned page. The listener for the response is
 /// never removed.
 pub(super) fn connect(store: &Store) {
-    let Some(window) = web_sys::window() else { return };
     let Some(host) = host_window(store) else { return };
     let Some(page) = score::assigned(store) else { return };
     EXCHANGE.set(Some(Exchange::new(page)));
     let id = message_id();
-    let listener = EventListener::new(&window, "message", {
+    let listener = EventListener::new(&gloo::utils::window(), "message", {
         let store = store.clone();
         let id = id.clone();
         move |event| {

@@ -2,6 +2,7 @@
 
 use crate::ui::form::label;
 use crate::ui::hooks::{Watch, use_store};
+use gloo::utils::{document, window};
 use js_sys::Reflect;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -10,8 +11,7 @@ use yew::prelude::*;
 
 /// Writes to the clipboard. Returns `false` if the browser or the embedding page forbids it.
 async fn write(text: String) -> bool {
-    let Some(window) = web_sys::window() else { return false };
-    let navigator = window.navigator();
+    let navigator = window().navigator();
     // An insecure context has no clipboard, and calling it would throw.
     let is_available =
         Reflect::get(&navigator, &JsValue::from_str("clipboard")).is_ok_and(|clipboard| !clipboard.is_undefined());
@@ -20,8 +20,7 @@ async fn write(text: String) -> bool {
 
 /// Selects all text in the field with the given id.
 fn select(id: &str) {
-    let document = web_sys::window().and_then(|window| window.document());
-    let Some(field) = document.and_then(|document| document.get_element_by_id(id)) else { return };
+    let Some(field) = document().get_element_by_id(id) else { return };
     if let Some(field) = field.dyn_ref::<HtmlInputElement>() {
         field.select();
     } else if let Some(field) = field.dyn_ref::<HtmlTextAreaElement>() {

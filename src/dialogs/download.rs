@@ -13,6 +13,7 @@ use consistory_session::SessionError;
 use consistory_session::comparison::Measurement;
 use consistory_session::export::svg::{Colours, Snapshot, embed_font};
 use consistory_session::export::{Format, Wording, mermaid, shiviz, svg};
+use gloo::utils::{document, window};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
@@ -68,7 +69,7 @@ pub(super) fn dialog_colours() -> Option<Colours> {
 
 /// Returns one of them by its name in the style sheet.
 pub(crate) fn dialog_colour(name: &str) -> Option<String> {
-    colour(&web_sys::window()?.document()?.query_selector(".dialog-body").ok()??.dyn_into().ok()?, name)
+    colour(&document().query_selector(".dialog-body").ok()??.dyn_into().ok()?, name)
 }
 
 /// Returns the theme's colours as they are resolved for `probe`.
@@ -79,7 +80,7 @@ pub(crate) fn theme_colours(probe: &HtmlElement) -> Option<Colours> {
 fn colour(probe: &HtmlElement, name: &str) -> Option<String> {
     // The browser resolves mixed colours only in a property that takes a colour.
     probe.style().set_property("outline-color", &format!("var(--{name})")).ok()?;
-    let resolved = web_sys::window()?.get_computed_style(probe).ok()??.get_property_value("outline-color");
+    let resolved = window().get_computed_style(probe).ok()??.get_property_value("outline-color");
     probe.style().remove_property("outline-color").and(resolved).ok()
 }
 

@@ -64,7 +64,7 @@ pub(super) fn Modal(props: &ModalProps) -> Html {
                 })
             })
         });
-        let escape = if kind.is_modal() { None } else { node.cast().and_then(|dialog| close_on_escape(store, dialog)) };
+        let escape = if kind.is_modal() { None } else { node.cast().map(|dialog| close_on_escape(store, dialog)) };
         move || drop((listeners, escape))
     });
 
@@ -111,13 +111,13 @@ pub(super) fn Modal(props: &ModalProps) -> Html {
 }
 
 /// Closes a dialog on Escape, which the browser does only for a modal one.
-fn close_on_escape(store: &Store, dialog: HtmlDialogElement) -> Option<EventListener> {
+fn close_on_escape(store: &Store, dialog: HtmlDialogElement) -> EventListener {
     let store = store.clone();
-    Some(EventListener::new(&web_sys::window()?.into(), "keydown", move |event| {
+    EventListener::new(&gloo::utils::window(), "keydown", move |event| {
         if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape" && !event.is_composing()) {
             close_dialog(&store, &dialog);
         }
-    }))
+    })
 }
 
 /// Closes the dialog and updates the view in the same task.

@@ -157,7 +157,7 @@ pub(crate) fn Share() -> Html {
                     { button(store, "button", "share.exam-figure", store.callback(|store, _| {
                         store.update_view(ViewChange::CloseDialog);
                         store.show_panel(Panel::Sequence);
-                        store.update_view(ViewChange::ExamFigure(true));
+                        store.edit_view(|view| view.wants_exam_figure = true);
                     })) }
                 }
             </div>

@@ -156,7 +156,7 @@ pub(crate) fn split_fields(text: &str) -> Vec<&str> {
     text.split_terminator(SEPARATOR).collect()
 }
 
-/// Returns a number that identifies a text, for use in the name of a draft.
+/// Returns a number that identifies a text, for use in a storage key.
 pub(crate) fn digest(text: &str) -> u64 {
     let mut digest = Digest::default();
     digest.write(text.as_bytes());

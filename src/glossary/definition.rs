@@ -8,6 +8,7 @@ use consistory_catalog::Term;
 use consistory_session::Topics;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::timers::callback::Timeout;
+use gloo::utils::document;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -42,10 +43,6 @@ struct Controller {
 
 fn closest(event: &Event, selector: &str) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
-}
-
-fn hovered_term() -> Option<Element> {
-    web_sys::window()?.document()?.query_selector(&[TERM, ":hover"].concat()).ok()?
 }
 
 impl Controller {
@@ -118,9 +115,8 @@ impl Controller {
         self.show(None, false);
     }
 
-    fn listen(self: &Rc<Self>) -> Option<[EventListener; 5]> {
+    fn listen(self: &Rc<Self>) -> [EventListener; 5] {
         type Handler = fn(&Rc<Controller>, &Event);
-        let document = web_sys::window()?.document()?;
         let handlers: [(&str, Handler); 5] = [
             ("pointerover", Self::on_pointer_over),
             ("pointerdown", Self::on_outside),
@@ -128,11 +124,11 @@ impl Controller {
             ("scroll", Self::on_scroll),
             ("keydown", Self::on_key),
         ];
-        Some(handlers.map(|(name, handler)| {
+        handlers.map(|(name, handler)| {
             let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: name != "keydown" };
             let this = self.clone();
-            EventListener::new_with_options(&document, name, options, move |event| handler(&this, event))
-        }))
+            EventListener::new_with_options(&document(), name, options, move |event| handler(&this, event))
+        })
     }
 }
 
@@ -152,7 +148,7 @@ pub(crate) fn Definition() -> Html {
     use_effect_with((), move |()| {
         let listeners = controller.listen();
         // Terms are marked before this component is mounted, so the pointer may already rest on one.
-        controller.show(hovered_term(), false);
+        controller.show(document().query_selector(&[TERM, ":hover"].concat()).ok().flatten(), false);
         move || drop(listeners)
     });
     use_effect_with(((*open).clone(), card.clone()), |(open, card)| {

@@ -70,11 +70,8 @@ pub(crate) fn LinkedText(props: &LinkedTextProps) -> Html {
     });
     // A word gets no `pointerout` event when the text is replaced or removed. So this effect consists only of a cleanup
     // function, which ends the highlight.
-    use_effect_with((props.html.clone(), store.clone()), {
-        let store = store.clone();
-        let cleanup = move || end_highlight(&store);
-        move |_| cleanup
-    });
+    let pointing_store = store.clone();
+    use_effect_with((props.html.clone(), store.clone()), move |_| move || end_highlight(&pointing_store));
     let onpointerover = store.callback(|store, event: PointerEvent| {
         let word = event.target_dyn_into::<Element>().and_then(|target| target.closest(LINKED).ok().flatten());
         let targets = word.map(|word| targets_of(&word, &store.pointing().vocabulary())).unwrap_or_default();
@@ -111,14 +108,8 @@ fn link_words(html: &str, vocabulary: &Vocabulary) -> String {
             let linked_in_earlier_nodes = &linked_targets[..count_before_this_node];
             if !is_in_entity && !linked_in_earlier_nodes.contains(&link.targets) {
                 let word = &text[link.range.clone()];
-                output.extend([
-                    &text[copied_up_to..link.range.start],
-                    "<span class=\"linked ",
-                    tone_class(link.tone),
-                    "\">",
-                    word,
-                    "</span>",
-                ]);
+                output.push_str(&text[copied_up_to..link.range.start]);
+                output.extend(["<span class=\"linked ", tone_class(link.tone), "\">", word, "</span>"]);
                 copied_up_to = link.range.end;
                 linked_targets.push(link.targets);
             }

@@ -18,6 +18,7 @@ use consistory_scene::layout::Point;
 use consistory_scene::{Arg, LargeCluster, text};
 use consistory_session::views::diff::Instant;
 use consistory_session::{Selection, Topics};
+use gloo::utils::window;
 use grid::{Grid, Region};
 use paint::Painter;
 use sidebar::{aspects, clients, find, legend};
@@ -350,10 +351,8 @@ struct CanvasLayer {
 impl CanvasLayer {
     /// Gives the painter the current colours, and creates it if necessary.
     fn recolour(&self) {
-        if let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>()
-            && let Some(window) = web_sys::window()
-        {
-            let palette = Palette::read(&window, &canvas);
+        if let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>() {
+            let palette = Palette::read(&window(), &canvas);
             match &mut *self.painter.borrow_mut() {
                 Some(painter) => painter.recolour(palette),
                 none => *none = Painter::new(canvas, palette),
@@ -363,7 +362,7 @@ impl CanvasLayer {
 
     fn paint(&self, cluster: &LargeCluster, grid: &Grid, name: &dyn Fn(ProcessId) -> String) {
         if let Some(painter) = self.painter.borrow_mut().as_mut() {
-            painter.paint(cluster, grid, web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()), name);
+            painter.paint(cluster, grid, window().device_pixel_ratio(), name);
         }
     }
 }

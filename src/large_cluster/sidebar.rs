@@ -55,7 +55,7 @@ const FIND_ID: &str = "crowd-find";
 
 /// Returns the text in that field, if it has the focus.
 fn typed_name() -> Option<String> {
-    let field = web_sys::window()?.document()?.active_element().filter(|element| element.id() == FIND_ID)?;
+    let field = gloo::utils::document().active_element().filter(|element| element.id() == FIND_ID)?;
     field.dyn_ref::<HtmlInputElement>().map(HtmlInputElement::value)
 }
 

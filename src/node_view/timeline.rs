@@ -97,10 +97,9 @@ fn move_cursor(store: &Store, history: &RefCell<Option<History>>, node: ProcessI
 }
 
 /// Takes over the arrow keys, which would otherwise stop at the events of other nodes.
-fn listen_to_arrows(store: Store, on_move: Callback<Direction>) -> Option<EventListener> {
+fn listen_to_arrows(store: Store, on_move: Callback<Direction>) -> EventListener {
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
-    let document = web_sys::window()?.document()?;
-    Some(EventListener::new_with_options(&document, "keydown", options, move |event| {
+    EventListener::new_with_options(&gloo::utils::document(), "keydown", options, move |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
         let is_on_track =
             event.target_dyn_into::<Element>().is_some_and(|target| target.class_list().contains("scrubber"));
@@ -116,5 +115,5 @@ fn listen_to_arrows(store: Store, on_move: Callback<Direction>) -> Option<EventL
             event.stop_propagation();
             on_move.emit(direction);
         }
-    }))
+    })
 }

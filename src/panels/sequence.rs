@@ -4,7 +4,7 @@ use crate::app::printing;
 use crate::browser::files::download;
 use crate::cluster::item;
 use crate::dialogs::theme_colours;
-use crate::store::{Store, ViewChange};
+use crate::store::Store;
 use crate::ui::elements::{button, empty};
 use crate::ui::form::switch;
 use crate::ui::hooks::{Watch, use_size, use_store};
@@ -53,7 +53,7 @@ pub(crate) fn SequencePanel() -> Html {
             if !is_wanted {
                 return;
             }
-            store.update_view(ViewChange::ExamFigure(false));
+            store.edit_view(|view| view.wants_exam_figure = false);
             for switch in switches {
                 switch.set(true);
             }

@@ -1,9 +1,8 @@
 //! Event callbacks that act on the store.
 
-use super::settings::{SettingChange, store_panel};
+use super::settings::store_panel;
 use super::{Layout, Panel, Store, View, ViewChange};
-use consistory_kernel::Edit;
-use consistory_kernel::StepId;
+use consistory_kernel::{Edit, StepId};
 use consistory_session::{Command, EditCommand, Selection};
 use yew::prelude::*;
 
@@ -20,8 +19,6 @@ pub(crate) enum Action {
     Show(StepId),
     /// Changes the view.
     View(ViewChange),
-    /// Changes a setting.
-    Setting(SettingChange),
     /// Opens the run that a URL fragment names.
     Open(String),
 }
@@ -41,7 +38,6 @@ impl Action {
                 }
             }
             Self::View(change) => store.update_view(change),
-            Self::Setting(change) => store.update_settings(change),
             Self::Open(fragment) => store.open(&fragment),
         }
     }
@@ -68,12 +64,6 @@ impl From<Command> for Action {
 impl From<ViewChange> for Action {
     fn from(change: ViewChange) -> Self {
         Self::View(change)
-    }
-}
-
-impl From<SettingChange> for Action {
-    fn from(change: SettingChange) -> Self {
-        Self::Setting(change)
     }
 }
 

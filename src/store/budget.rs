@@ -10,16 +10,18 @@ const LOSS_SHARE: f64 = 1.0 / 15.0;
 /// The greatest debt in milliseconds, so that a single long interruption is soon forgotten.
 const DEBT_MAX_MS: f64 = 70.0;
 
-/// The simulation's time per frame, in milliseconds. Beyond it, virtual time lags.
-const SIMULATION_MS: Limit = Limit { usual: 4.0, in_debt: 2.0 };
-/// The minimum real time between two renders of the main view, in milliseconds.
-const SCENE_MS: Limit = Limit { usual: 30.0, in_debt: 200.0 };
-/// The minimum real time between two renders of the panels and readouts, in milliseconds.
-const PANELS_MS: Limit = Limit { usual: 100.0, in_debt: 1_000.0 };
+const USUAL: Limits = Limits { simulation_ms: 4.0, scene_interval_ms: 30.0, panels_interval_ms: 100.0 };
+const IN_DEBT: Limits = Limits { simulation_ms: 2.0, scene_interval_ms: 200.0, panels_interval_ms: 1_000.0 };
 
-struct Limit {
-    usual: f64,
-    in_debt: f64,
+/// How much work frames may do.
+#[expect(clippy::struct_field_names, reason = "the suffix is the unit")]
+pub(super) struct Limits {
+    /// The simulation's time per frame. Beyond it, virtual time lags.
+    pub(super) simulation_ms: f64,
+    /// The minimum real time between two renders of the main view.
+    pub(super) scene_interval_ms: f64,
+    /// The minimum real time between two renders of the panels and readouts.
+    pub(super) panels_interval_ms: f64,
 }
 
 /// The work that frames can afford, judging by the recent ones.
@@ -44,28 +46,14 @@ impl Budget {
         self.debt = (self.debt + lost - LOSS_SHARE * duration).clamp(0.0, DEBT_MAX_MS);
     }
 
-    /// Returns how long a frame may simulate, in milliseconds.
-    pub(super) fn simulation_ms(&self) -> f64 {
-        self.choose(&SIMULATION_MS)
-    }
-
-    /// Returns the minimum time between two renders of the main view, in milliseconds.
-    pub(super) fn scene_interval_ms(&self) -> f64 {
-        self.choose(&SCENE_MS)
-    }
-
-    /// Returns the minimum time between two renders of the panels, in milliseconds.
-    pub(super) fn panels_interval_ms(&self) -> f64 {
-        self.choose(&PANELS_MS)
+    /// Returns the limits of the next frame.
+    pub(super) fn limits(&self) -> Limits {
+        if self.is_in_debt() { IN_DEBT } else { USUAL }
     }
 
     /// Returns whether recent frames have lost more than their share of time.
     pub(super) fn is_in_debt(&self) -> bool {
         self.debt > 0.0
-    }
-
-    fn choose(&self, limit: &Limit) -> f64 {
-        if self.is_in_debt() { limit.in_debt } else { limit.usual }
     }
 }
 
@@ -78,7 +66,7 @@ mod tests {
     fn play(budget: &mut Budget, period: f64, cost: f64) -> (u32, u32) {
         let (mut now, mut rendered_at, mut frames, mut renders) = (0.0, 0.0, 0, 0);
         while now < 10_000.0 {
-            let is_due = now - rendered_at >= budget.scene_interval_ms();
+            let is_due = now - rendered_at >= budget.limits().scene_interval_ms;
             if is_due {
                 (rendered_at, renders) = (now, renders + 1);
             }
@@ -109,11 +97,11 @@ mod tests {
     #[test]
     fn an_interruption_slows_the_simulation_for_about_a_second() {
         let mut budget = Budget::default();
-        let usual = budget.simulation_ms();
+        let usual = budget.limits().simulation_ms;
         budget.record(60_000.0, true);
         let slowed = (0..1_000).take_while(|_| {
             budget.record(PERIOD_MS, false);
-            budget.simulation_ms() < usual
+            budget.limits().simulation_ms < usual
         });
         assert!((55..70).contains(&slowed.count()));
     }

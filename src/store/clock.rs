@@ -4,18 +4,18 @@
 //! the tab is hidden.
 
 use super::budget::Budget;
-use super::listeners::{Listeners, Subscription};
+use super::listeners::Listeners;
 use super::pace::Pace;
 use super::view::SPEED_FOR_LONG_RUNS;
 use super::{NoticeKind, SPEEDS, Store, ViewChange, WeakStore};
 use consistory_kernel::Time;
 use consistory_scene::Text;
 use consistory_session::scenario::TIME_MAX;
-use consistory_session::{SessionError, Topics};
+use consistory_session::{Command, SessionError, Topics};
+use gloo::utils::window;
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use web_sys::Window;
 
 /// The maximum real time that one frame catches up on, in milliseconds, so that a run does not jump after its tab was
 /// hidden.
@@ -46,8 +46,10 @@ pub(crate) struct Clock {
     /// Whether the previous frame was fast-forwarded.
     was_fast_forwarding: Cell<bool>,
     budget: Cell<Budget>,
-    frames: Listeners<Time>,
-    ticks: Listeners<Time>,
+    /// Called with the cursor's time in every frame.
+    pub(crate) frames: Listeners<Time>,
+    /// Called with the cursor's time at most ten times a second during playback, and after each change while paused.
+    pub(crate) ticks: Listeners<Time>,
     pace: Pace,
     /// The store whose clock drives this one and requests frames for both.
     leader: RefCell<Option<WeakStore>>,
@@ -77,27 +79,6 @@ impl Clock {
         leader.as_ref().unwrap_or(store).read_view(|view| view.playing)
     }
 
-    /// Forwards a frame of the leader's clock.
-    pub(crate) fn notify_frame(&self, now: Time) {
-        self.frames.notify(now);
-    }
-
-    /// Forwards a tick of the leader's clock.
-    pub(crate) fn notify_tick(&self, now: Time) {
-        self.ticks.notify(now);
-    }
-
-    /// Calls `listener` with the cursor's time in every frame.
-    pub(crate) fn subscribe_frames(&self, listener: impl Fn(Time) + 'static) -> Subscription {
-        self.frames.subscribe(listener)
-    }
-
-    /// Calls `listener` with the cursor's time at most ten times a second during playback, and after each change while
-    /// paused.
-    pub(crate) fn subscribe_ticks(&self, listener: impl Fn(Time) + 'static) -> Subscription {
-        self.ticks.subscribe(listener)
-    }
-
     /// Requests an animation frame. More follow as long as the run is playing.
     pub(crate) fn request_frame(&self, store: &Store) {
         let leader = self.leader.borrow().as_ref().and_then(WeakStore::upgrade);
@@ -107,9 +88,6 @@ impl Clock {
         if self.frame_id.get().is_some() {
             return;
         }
-        let Some(window) = web_sys::window() else {
-            return;
-        };
         let mut callback = self.callback.borrow_mut();
         let callback = callback.get_or_insert_with(|| {
             let store = store.downgrade();
@@ -119,7 +97,7 @@ impl Clock {
                 }
             })
         });
-        let frame_id = window.request_animation_frame(callback.as_ref().unchecked_ref());
+        let frame_id = window().request_animation_frame(callback.as_ref().unchecked_ref());
         self.frame_id.set(frame_id.ok());
     }
 
@@ -166,11 +144,7 @@ impl Clock {
         )]
         let elapsed = exact.floor() as Time;
         let target = (store.read(|session| session.now()) + elapsed).min(limit).min(TIME_MAX);
-        let Some(window) = web_sys::window() else {
-            return;
-        };
-        let result = advance(store, target, &window, budget.simulation_ms(), self.pending.get());
-        match result {
+        match advance(store, target, budget.limits().simulation_ms, self.pending.get()) {
             Ok(topics) => {
                 self.pending.set(topics);
                 let now = store.read(|session| session.now());
@@ -192,13 +166,13 @@ impl Clock {
     /// Notifies the subscribers that are due. If no more frames follow, all of them are.
     fn notify(&self, store: &Store, at: f64, is_running: bool) {
         let pending = self.pending.get();
-        let budget = self.budget.get();
+        let limits = self.budget.get().limits();
         // A fast-forward can be shorter than the panels' interval, and its indicator must not be missed.
         let is_fast_forwarding = self.pace.is_fast_forwarding();
         let has_pace_changed = self.was_fast_forwarding.replace(is_fast_forwarding) != is_fast_forwarding;
         let panels_due =
-            !is_running || has_pace_changed || at - self.panels_notified_at.get() >= budget.panels_interval_ms();
-        let scene_due = !is_running || at - self.scene_notified_at.get() >= budget.scene_interval_ms();
+            !is_running || has_pace_changed || at - self.panels_notified_at.get() >= limits.panels_interval_ms;
+        let scene_due = !is_running || at - self.scene_notified_at.get() >= limits.scene_interval_ms;
         let mut due = Topics::NONE;
         if panels_due {
             due = pending;
@@ -222,22 +196,17 @@ impl Clock {
 
 impl Drop for Clock {
     fn drop(&mut self) {
-        if let (Some(frame_id), Some(window)) = (self.frame_id.get(), web_sys::window()) {
+        if let Some(frame_id) = self.frame_id.get() {
             // Cancelling a frame that has already run is harmless.
-            let _ = window.cancel_animation_frame(frame_id);
+            let _ = window().cancel_animation_frame(frame_id);
         }
     }
 }
 
-/// Advances towards `target` in batches of events until `budget` milliseconds are spent. Returns the changed topics.
-fn advance(
-    store: &Store,
-    target: Time,
-    window: &Window,
-    budget: f64,
-    mut topics: Topics,
-) -> Result<Topics, consistory_session::SessionError> {
-    let clock = window.performance();
+/// Advances towards `target` in batches of events until `budget` milliseconds are spent. Returns the changed topics
+/// without notifying their subscribers: the clock collects a frame's topics and notifies them once.
+fn advance(store: &Store, target: Time, budget: f64, mut topics: Topics) -> Result<Topics, SessionError> {
+    let clock = window().performance();
     let started = clock.as_ref().map_or(0.0, web_sys::Performance::now);
     loop {
         let has_arrived =
@@ -245,7 +214,7 @@ fn advance(
         if has_arrived {
             return Ok(topics);
         }
-        topics = topics.and(store.advance(target, EVENTS_PER_BATCH)?);
+        topics = topics.and(store.apply_up_to_question(Command::Play { to: target, events: EVENTS_PER_BATCH })?);
         let spent = clock.as_ref().map_or(0.0, |clock| clock.now() - started);
         if spent > budget {
             return Ok(topics);

@@ -98,7 +98,7 @@ impl Store {
     pub(crate) fn set_guard(&self, guard: Option<(Guard, Vec<Kind>)>) {
         let (guard, allowed) = guard.unzip();
         self.0.mode.replace(guard.map_or(Mode::Free, Mode::Guarded));
-        self.update_view(ViewChange::Allowed(allowed));
+        self.edit_view(|view| view.allowed = allowed);
     }
 
     /// Returns whether the page shows the controls for any of these kinds of action.

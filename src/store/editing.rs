@@ -102,9 +102,7 @@ impl Store {
         {
             self.record(State::Actions(Box::new(checkpoint)));
             // The remaining edits of a compound action reuse this id.
-            let compound_with_id =
-                if compound.is_some() { Some(CompoundAction { takeover, id: Some(id) }) } else { None };
-            self.0.compound_action.set(compound_with_id);
+            self.0.compound_action.set(compound.map(|compound| CompoundAction { id: Some(id), ..compound }));
         }
         result
     }

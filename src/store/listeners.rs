@@ -15,14 +15,12 @@ pub(crate) struct Listeners<T> {
 /// Unsubscribes a listener when dropped.
 #[must_use]
 pub(crate) struct Subscription {
-    unsubscribe: Option<Box<dyn FnOnce()>>,
+    unsubscribe: Box<dyn Fn()>,
 }
 
 impl Drop for Subscription {
     fn drop(&mut self) {
-        if let Some(unsubscribe) = self.unsubscribe.take() {
-            unsubscribe();
-        }
+        (self.unsubscribe)();
     }
 }
 
@@ -48,7 +46,7 @@ impl<T: Copy + 'static> Listeners<T> {
                 position.map(|position| list.remove(position))
             };
         };
-        Subscription { unsubscribe: Some(Box::new(unsubscribe)) }
+        Subscription { unsubscribe: Box::new(unsubscribe) }
     }
 
     /// Calls every listener. Does not allocate, because it runs in every frame.

@@ -30,7 +30,7 @@ use crate::browser::url::{AddressBar, COURSE};
 use crate::i18n;
 use causality::CachedCone;
 use clock::Clock;
-use consistory_kernel::{ProcessId, Time};
+use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, Text, text};
 use consistory_session::comparison::SharedSession;
 use consistory_session::scenario::SettingNotice;
@@ -144,14 +144,8 @@ impl Store {
     pub(crate) fn following(leader: &Self, session: SharedSession, edit_handler: EditHandler) -> Self {
         // The URL describes the whole comparison, so only the leader writes it.
         let address = AddressBar::new(false);
-        let store = Self::with_session(
-            session,
-            None,
-            leader.settings(),
-            leader.read_view(|view| view.layout),
-            address,
-            leader.loader(),
-        );
+        let layout = leader.read_view(|view| view.layout);
+        let store = Self::with_session(session, None, leader.settings(), layout, address, leader.loader());
         store.0.mode.replace(Mode::Side(edit_handler));
         store.0.clock.follow(leader);
         store.cache_names();
@@ -233,18 +227,23 @@ impl Store {
         self.apply(command);
     }
 
-    /// Moves the cursor without notifying subscribers. The clock collects a frame's topics and notifies them once.
-    pub(crate) fn advance(&self, to: Time, events: u32) -> Result<Topics, SessionError> {
-        self.apply_up_to_question(Command::Play { to, events })
-    }
-
     pub(crate) fn read_view<R>(&self, read: impl FnOnce(&View) -> R) -> R {
         read(&self.0.view.borrow())
     }
 
     /// Changes the view.
     pub(crate) fn update_view(&self, change: ViewChange) {
-        let view = self.0.view.borrow().changed(change);
+        self.set_view(self.read_view(|view| view.changed(change)));
+    }
+
+    /// Sets fields of the view on which no other field depends. The others need a [`ViewChange`].
+    pub(crate) fn edit_view(&self, edit: impl FnOnce(&mut View)) {
+        let mut view = self.read_view(View::clone);
+        edit(&mut view);
+        self.set_view(view);
+    }
+
+    fn set_view(&self, view: View) {
         if *self.0.view.borrow() == view {
             return;
         }
@@ -304,7 +303,7 @@ impl Store {
     pub(crate) fn update_settings(&self, change: SettingChange) {
         match change {
             SettingChange::Language(language) if !i18n::is_loaded(language) => self.switch_language(language),
-            _ => self.store_setting(change),
+            _ => self.override_settings(self.settings().changed(change)),
         }
     }
 
@@ -313,25 +312,16 @@ impl Store {
         let store = self.clone();
         spawn_local(async move {
             if store.loader().load_language(language).await {
-                store.store_setting(SettingChange::Language(language));
+                store.override_settings(store.settings().changed(SettingChange::Language(language)));
             } else {
                 store.report_failed_download(Rc::new(move |store| store.switch_language(language)));
             }
         });
     }
 
-    fn store_setting(&self, change: SettingChange) {
-        let Some(window) = web_sys::window() else {
-            return;
-        };
-        self.override_settings(self.settings().changed(change, &window));
-    }
-
     /// Applies settings without storing them.
     pub(crate) fn override_settings(&self, settings: Settings) {
-        if let Some(window) = web_sys::window() {
-            settings.apply(&window);
-        }
+        settings.apply();
         self.adopt_settings(settings);
     }
 
@@ -399,11 +389,9 @@ impl Store {
 
     /// Notifies the subscribers of `topics`.
     pub(crate) fn notify_topics(&self, topics: Topics) {
-        if topics == Topics::NONE {
-            return;
+        if topics != Topics::NONE {
+            self.0.topic_listeners.notify(topics);
         }
-
-        self.0.topic_listeners.notify(topics);
     }
 
     /// Shows a problem as a notice.
@@ -421,13 +409,7 @@ impl Store {
         self.0.run_id.set(self.0.run_id.get().wrapping_add(1));
         self.clear_caches();
         self.update_view(ViewChange::Select(None));
-        self.update_view(ViewChange::Pin(None));
-        self.update_view(ViewChange::Futures(None));
-        self.update_view(ViewChange::Question(None));
-        self.update_view(ViewChange::Arrange(None));
-        self.update_view(ViewChange::Viewer(None));
-        self.update_view(ViewChange::LessonSettings(None));
-        self.update_view(ViewChange::Detail(view::Detail::Diagram(None)));
+        self.edit_view(View::reset_for_new_run);
         self.update_view(ViewChange::Play(false));
         self.init_view(opened.view, opened.notice, replaced.speed_offset());
         self.notify_topics(Topics::ALL);

@@ -330,11 +330,7 @@ impl Store {
     /// empty if the run is too large for a link, and the box then shows the page's URL.
     pub(super) fn publish_link(&self) {
         let Some(link) = self.checked_link().map(Result::unwrap_or_default) else { return };
-        let root =
-            web_sys::window().and_then(|window| window.document()).and_then(|document| document.document_element());
-        if let Some(root) = root {
-            // Setting an attribute of the root element fails only for an invalid name.
-            let _ = root.set_attribute("data-link", &link);
-        }
+        // Setting an attribute of the root element fails only for an invalid name.
+        let _ = gloo::utils::document_element().set_attribute("data-link", &link);
     }
 }

@@ -1,9 +1,10 @@
 //! The contents of the side panel, and their numbers in links.
 
 /// A panel that can be made active.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Panel {
     /// The walkthrough and its suggestions.
+    #[default]
     Story,
     /// The event feed.
     Feed,

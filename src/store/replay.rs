@@ -232,9 +232,11 @@ impl Store {
         let pause_time = self.clock().pace().stop();
         let replaced = self.replace(Opened { session, view: ViewState::default(), notice: None, unmet: Vec::new() });
         self.clock().pace().set_stop(pause_time);
-        self.update_view(ViewChange::Arrange(view.arrangement));
-        self.update_view(ViewChange::Detail(view.detail));
-        self.update_view(ViewChange::LessonSettings(view.lesson_settings));
+        self.edit_view(|new| {
+            new.arrangement = view.arrangement;
+            new.detail = view.detail;
+            new.lesson_settings = view.lesson_settings;
+        });
         let is_paused_by_dialog = view.resumes;
         self.update_view(ViewChange::Play(view.playing || is_paused_by_dialog));
         if adds_history_entry {

@@ -3,9 +3,9 @@
 use super::Panel;
 use crate::browser::media::matches_media;
 use crate::browser::storage;
-use crate::browser::url::{is_embedded, query};
+use crate::browser::url::{self, is_embedded};
 use consistory_session::words::Language;
-use web_sys::Window;
+use gloo::utils::{document_element, window};
 
 /// The user's preferences.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,58 +78,54 @@ const KEY_STOPS: &str = "consistory.stop-at-steps";
 impl Settings {
     /// Loads the settings. The URL takes precedence over local storage, and local storage over the browser's
     /// preferences.
-    pub(crate) fn load(window: &Window) -> Self {
-        let query = query(window);
-        let param = |name: &str| query.as_ref().and_then(|query| query.get(name));
+    pub(crate) fn load() -> Self {
         let param_or_stored =
-            |name: &str, key: &str| param(name).or_else(|| storage::get(window, key)).unwrap_or_default();
-        let device = || window.navigator().language().unwrap_or_default();
-        let language = param("lang").or_else(|| storage::get(window, KEY_LANGUAGE)).unwrap_or_else(device);
+            |name: &str, key: &str| url::value(name).or_else(|| storage::get(key)).unwrap_or_default();
+        let device = || window().navigator().language().unwrap_or_default();
+        let language = url::value("lang").or_else(|| storage::get(KEY_LANGUAGE)).unwrap_or_else(device);
         Self {
             language: language_of(&language),
             theme: Theme::from_tag(&param_or_stored("theme", KEY_THEME)).unwrap_or_default(),
-            reduced_motion: storage::get(window, KEY_MOTION)
-                .map_or_else(|| matches_media(window, "(prefers-reduced-motion: reduce)"), |value| value == "true"),
-            single_keys: storage::get(window, KEY_SINGLE_KEYS).is_none_or(|value| value == "true"),
+            reduced_motion: storage::get(KEY_MOTION)
+                .map_or_else(|| matches_media("(prefers-reduced-motion: reduce)"), |value| value == "true"),
+            single_keys: storage::get(KEY_SINGLE_KEYS).is_none_or(|value| value == "true"),
             embedded: is_embedded(),
-            pauses_at_narration: param("stops")
-                .or_else(|| storage::get(window, KEY_STOPS))
+            pauses_at_narration: url::value("stops")
+                .or_else(|| storage::get(KEY_STOPS))
                 .is_none_or(|value| value != "false" && value != "0"),
         }
     }
 
     /// Stores a change and returns the updated settings.
-    pub(crate) fn changed(mut self, change: SettingChange, window: &Window) -> Self {
+    pub(crate) fn changed(mut self, change: SettingChange) -> Self {
         match change {
             SettingChange::Language(language) => {
                 self.language = language;
-                storage::set(window, KEY_LANGUAGE, language.tag());
+                storage::set(KEY_LANGUAGE, language.tag());
             }
             SettingChange::Theme(theme) => {
                 self.theme = theme;
-                storage::set(window, KEY_THEME, theme.tag());
+                storage::set(KEY_THEME, theme.tag());
             }
             SettingChange::ReducedMotion(reduced) => {
                 self.reduced_motion = reduced;
-                storage::set(window, KEY_MOTION, bool_value(reduced));
+                storage::set(KEY_MOTION, bool_value(reduced));
             }
             SettingChange::SingleKeys(on) => {
                 self.single_keys = on;
-                storage::set(window, KEY_SINGLE_KEYS, bool_value(on));
+                storage::set(KEY_SINGLE_KEYS, bool_value(on));
             }
             SettingChange::PausesAtNarration(on) => {
                 self.pauses_at_narration = on;
-                storage::set(window, KEY_STOPS, bool_value(on));
+                storage::set(KEY_STOPS, bool_value(on));
             }
         }
         self
     }
 
     /// Writes the settings that style sheets and assistive technology need to the root element.
-    pub(crate) fn apply(self, window: &Window) {
-        let Some(root) = window.document().and_then(|document| document.document_element()) else {
-            return;
-        };
+    pub(crate) fn apply(self) {
+        let root = document_element();
         let lang = match self.language {
             Language::English => "en",
             Language::Chinese => "zh-Hans",
@@ -145,14 +141,12 @@ impl Settings {
 
 /// Returns the panel that the user has left open in a wide window.
 pub(super) fn stored_panel() -> Option<Panel> {
-    Panel::in_link(storage::get(&web_sys::window()?, KEY_PANEL)?.parse().ok()?)
+    Panel::in_link(storage::get(KEY_PANEL)?.parse().ok()?)
 }
 
 /// Stores the user's choice of a panel, or of none.
 pub(super) fn store_panel(panel: Option<Panel>) {
-    if let Some(window) = web_sys::window() {
-        storage::set(&window, KEY_PANEL, &panel.map_or(Panel::NONE, Panel::number).to_string());
-    }
+    storage::set(KEY_PANEL, &panel.map_or(Panel::NONE, Panel::number).to_string());
 }
 
 /// Returns the supported language for a language tag such as `zh-TW`.

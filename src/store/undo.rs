@@ -120,7 +120,8 @@ impl Store {
         } else if link.is_none() || link != self.link() {
             self.record(State::run(replaced, viewer, None));
             if link.is_some_and(|link| !link.starts_with("#/p/") && !link.starts_with("#/vs/")) {
-                self.report_replacement();
+                let mut undo = self.0.undo.borrow_mut();
+                undo.replaced_at = Some(undo.revision);
             }
         }
     }
@@ -141,11 +142,6 @@ impl Store {
         let viewer = self.viewer();
         let has_own_history_entry = true;
         self.record(State::run(self.swap_run(session, has_own_history_entry), viewer, variation));
-    }
-
-    fn report_replacement(&self) {
-        let mut undo = self.0.undo.borrow_mut();
-        undo.replaced_at = Some(undo.revision);
     }
 
     /// Returns the comparison before a change, for [`Self::record_comparison`]. Returns `None` for a single run, and

@@ -22,7 +22,7 @@ pub(crate) const SPEED_DEFAULT: usize = 3;
 pub(crate) const SPEED_FOR_LONG_RUNS: usize = 6;
 
 /// The state of the view.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 #[expect(clippy::struct_excessive_bools, reason = "the user changes each of them separately")]
 pub(crate) struct View {
     /// The item that the inspector shows and the cluster view highlights.
@@ -75,7 +75,7 @@ pub(crate) struct View {
     pub(crate) question: Option<End>,
     /// The id of the run of a program or a log that has generated steps.
     pub(crate) narrated_run: Option<u32>,
-    /// The node whose view is shown.
+    /// The node whose view is shown. See `Store::view_as`.
     pub(crate) viewer: Option<Viewer>,
 }
 
@@ -92,6 +92,12 @@ pub(crate) enum Detail {
     Illustration(Illustration),
     /// Nothing, because the lesson's text has the figure.
     Absent,
+}
+
+impl Default for Detail {
+    fn default() -> Self {
+        Self::Diagram(None)
+    }
 }
 
 /// A dialog.
@@ -228,24 +234,6 @@ pub(crate) enum ViewChange {
     Layout(Layout),
     /// Shows a page of the course, or leaves the course.
     Course(Option<String>),
-    /// Sets what the cluster view shows, until another run is opened.
-    Detail(Detail),
-    /// Chooses how logs are arranged, until another run is opened.
-    Arrange(Option<Arrangement>),
-    /// Begins or ends a drag of the playhead.
-    Drag(bool),
-    /// Asks for the exam figure to be printed, or ends that request.
-    ExamFigure(bool),
-    /// Shows settings above a lesson's run, until another run is opened.
-    LessonSettings(Option<Vec<String>>),
-    /// Sets or lifts the restriction to some kinds of action.
-    Allowed(Option<Vec<Kind>>),
-    /// Sets where the run waits for an answer, until another run is opened.
-    Question(Option<End>),
-    /// Gives generated steps to the run of a program or a log that has this id.
-    Narrate(u32),
-    /// Shows a node's view, until another run is opened. See `Store::view_as`.
-    Viewer(Option<Viewer>),
 }
 
 /// The maximum number of notices. The oldest is dropped first.
@@ -254,34 +242,18 @@ const NOTICES_MAX: usize = 3;
 impl View {
     /// Returns the initial view.
     pub(crate) fn new(layout: Layout) -> Self {
-        Self {
-            selection: None,
-            pinned: None,
-            hovered: None,
-            playing: false,
-            unplayed_edit: None,
-            speed: SPEED_DEFAULT,
-            panel: Panel::Story,
-            is_side_open: false,
-            preferred_panel: None,
-            dialog: None,
-            typed_query: None,
-            wants_exam_figure: false,
-            is_dragging: false,
-            resumes: false,
-            notices: Vec::new(),
-            layout,
-            course: None,
-            lab: String::new(),
-            futures: None,
-            detail: Detail::Diagram(None),
-            arrangement: None,
-            lesson_settings: None,
-            allowed: None,
-            question: None,
-            narrated_run: None,
-            viewer: None,
-        }
+        Self { speed: SPEED_DEFAULT, layout, ..Self::default() }
+    }
+
+    /// Resets what applies only until another run is opened.
+    pub(super) fn reset_for_new_run(&mut self) {
+        self.pinned = None;
+        self.futures = None;
+        self.question = None;
+        self.arrangement = None;
+        self.viewer = None;
+        self.lesson_settings = None;
+        self.detail = Detail::default();
     }
 
     /// Returns the selected process, or the one whose log entry is selected.
@@ -365,15 +337,6 @@ impl View {
                 view.layout = layout;
                 view.restore_panel();
             }
-            ViewChange::Detail(detail) => view.detail = detail,
-            ViewChange::Arrange(arrangement) => view.arrangement = arrangement,
-            ViewChange::Drag(is_dragging) => view.is_dragging = is_dragging,
-            ViewChange::ExamFigure(is_wanted) => view.wants_exam_figure = is_wanted,
-            ViewChange::LessonSettings(names) => view.lesson_settings = names,
-            ViewChange::Allowed(allowed) => view.allowed = allowed,
-            ViewChange::Question(question) => view.question = question,
-            ViewChange::Narrate(run) => view.narrated_run = Some(run),
-            ViewChange::Viewer(viewer) => view.viewer = viewer,
             ViewChange::Course(course) => {
                 view.course = course;
                 if view.course.is_some() != self.course.is_some() {

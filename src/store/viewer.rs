@@ -49,7 +49,7 @@ impl Store {
 
     /// Changes the viewer. The moments at which playback pauses depend on the viewer, so they are reset.
     pub(crate) fn set_viewer(&self, viewer: Option<Viewer>) {
-        self.update_view(ViewChange::Viewer(viewer));
+        self.edit_view(|view| view.viewer = viewer);
         self.clock().pace().reset();
         // This dialog stands beside the run, and lists what is crashed or cut.
         if self.hides_cluster() && self.read_view(|view| view.dialog == Some(Dialog::Faults)) {

@@ -16,13 +16,8 @@ pub(crate) fn branches(store: &Store, branches: &[BranchLine], figures: String) 
     let name = text!("timeline.branch", number = Arg::Number(i64::from(current) + 1), count = count(branches.len()));
     let name = store.text(&name);
     let label = format!("{}: {name}", store.word("timeline.branches"));
-    let button = MenuButton {
-        id: MENU,
-        title: Some(name),
-        icon: Some(Icon::Branch),
-        label,
-        class: "button-quiet branch-button",
-    };
+    let class = "button-quiet branch-button";
+    let button = MenuButton { id: MENU, title: Some(name), icon: Some(Icon::Branch), label, class };
     let content = html! {
         <>
             <p class="note">{ store.word("timeline.branches-why") }</p>
@@ -48,13 +43,6 @@ fn item(store: &Store, branch: &BranchLine) -> Html {
         </>
     };
     let go = store.action(Command::SwitchBranch { branch: branch.id });
-    menu_item(
-        store,
-        MENU,
-        &branch.id.to_string(),
-        branch.current,
-        go,
-        item_content(title, Some(store.text(&interval))),
-        &[],
-    )
+    let content = item_content(title, Some(store.text(&interval)));
+    menu_item(store, MENU, &branch.id.to_string(), branch.current, go, content, &[])
 }

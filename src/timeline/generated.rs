@@ -19,12 +19,9 @@ use yew::prelude::*;
 /// caption then gives the "ending": the reason why no more steps follow.
 pub(crate) fn caption(store: &Store) -> Option<GeneratedCaption> {
     let mut position = store.generated_position()?;
-    position.current = position
-        .next
-        .is_none()
-        .then(|| outcome_of_shortcut(store, position.current.as_ref()?))
-        .flatten()
-        .or(position.current);
+    if let (Some(last), None) = (&position.current, &position.next) {
+        position.current = outcome_of_shortcut(store, last).or(position.current);
+    }
     let now = store.read(|session| session.now());
     let (playing, speed) = store.read_view(|view| (view.playing, view.speed));
     let current_step_time = position.current.as_ref().map_or(0, |step| step.time);

@@ -163,11 +163,8 @@ pub(crate) fn cluster(
     for mark in order {
         let here = x_of(mark.time, span, width);
         let distance = |cluster: &Cluster| x_of(cluster.lead.time, span, width).abs_diff(here);
-        match clusters
-            .iter_mut()
-            .filter(|cluster| distance(cluster) < MARK_GAP_PX)
-            .min_by_key(|cluster| distance(cluster))
-        {
+        let nearby = clusters.iter_mut().filter(|cluster| distance(cluster) < MARK_GAP_PX);
+        match nearby.min_by_key(|cluster| distance(cluster)) {
             Some(cluster) => cluster.others.push(mark.clone()),
             None => clusters.push(Cluster { lead: mark.clone(), others: Vec::new(), labelled: false }),
         }

@@ -1,13 +1,13 @@
 //! The marks above the track. On request, each is a button that goes to a notable event.
 
 use super::layout::{Cluster, percent, scaled_position};
+use crate::browser::focus;
 use crate::i18n::count;
 use crate::store::{Store, ViewChange};
 use crate::ui::icons::shape;
 use consistory_kernel::{StepId, Time};
 use consistory_scene::{Arg, MarkKind, TimelineMark, text};
 use consistory_session::{Command, Selection};
-use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -43,17 +43,13 @@ fn sentence(store: &Store, mark: &TimelineMark) -> String {
 
 /// Returns the tooltip of a cluster, with one line per mark.
 fn title(store: &Store, cluster: &Cluster) -> String {
-    let mut lines = sentence(store, &cluster.lead);
-    for mark in cluster.others.iter().take(MAX_LISTED) {
-        lines.push('\n');
-        lines.push_str(&sentence(store, mark));
-    }
+    let listed = [&cluster.lead].into_iter().chain(cluster.others.iter().take(MAX_LISTED));
+    let mut lines: Vec<String> = listed.map(|mark| sentence(store, mark)).collect();
     let rest = cluster.hidden_count() - cluster.others.len().min(MAX_LISTED);
     if rest > 0 {
-        lines.push('\n');
-        lines.push_str(&store.text(&text!("timeline.mark-more", count = count(rest))));
+        lines.push(store.text(&text!("timeline.mark-more", count = count(rest))));
     }
-    lines
+    lines.join("\n")
 }
 
 fn go(store: &Store, step: StepId) {
@@ -101,11 +97,7 @@ fn focus_neighbour(event: &KeyboardEvent) {
     event.prevent_default();
     event.stop_propagation();
     let Some(mark) = event.target_dyn_into::<HtmlElement>() else { return };
-    let neighbour = if forward { mark.next_element_sibling() } else { mark.previous_element_sibling() };
-    if let Some(neighbour) = neighbour.and_then(|neighbour| neighbour.dyn_into::<HtmlElement>().ok()) {
-        // If focusing fails, the focus stays where it is.
-        let _ = neighbour.focus();
-    }
+    focus::set(if forward { mark.next_element_sibling() } else { mark.previous_element_sibling() });
 }
 
 /// Renders only the symbols of marks, which leave the pointer to the slider.

@@ -116,11 +116,7 @@ pub(crate) fn StepBar() -> Html {
     } else {
         let is_past_step = shown_hint.is_some() || phase == Phase::Ended;
         let previous = if is_past_step { current.last() } else { earlier.last() };
-        let previous = match previous {
-            Some(line) => Some(line.time),
-            None if now > 0 => Some(0),
-            None => None,
-        };
+        let previous = previous.map(|line| line.time).or((now > 0).then_some(0));
         let back = back_button(store, previous.map(|to| store.action(Action::Navigate(Command::Seek { to }))));
         let is_last_written = match (walkthrough.lines.get(number), interrupted_at) {
             (Some(next), Some(interruption)) => next.time >= interruption,
@@ -327,11 +323,8 @@ pub(crate) fn back_button(store: &Store, onclick: Option<Callback<MouseEvent>>) 
 /// After the last step it starts free play on the full page, and elsewhere plays and pauses.
 fn play_button(store: &Store, has_more: bool) -> Html {
     if !has_more && store.is_full_page() && !store.is_editing_script() {
-        return next_button(
-            store,
-            "story.keep-running",
-            store.callback(|store, _| store.request_play_mode(PlayMode::Free)),
-        );
+        let play_freely = store.callback(|store, _| store.request_play_mode(PlayMode::Free));
+        return next_button(store, "story.keep-running", play_freely);
     }
     if !has_more {
         return playback_button(store);

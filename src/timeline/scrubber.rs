@@ -58,7 +58,7 @@ impl Drag {
         self.span.set(Some(span));
         self.resume.set(self.store.read_view(|view| view.playing));
         self.store.update_view(ViewChange::Play(false));
-        self.store.update_view(ViewChange::Drag(true));
+        self.store.edit_view(|view| view.is_dragging = true);
         self.track_pointer(event, steps);
     }
 
@@ -68,7 +68,7 @@ impl Drag {
         }
         self.span.set(None);
         self.seek();
-        self.store.update_view(ViewChange::Drag(false));
+        self.store.edit_view(|view| view.is_dragging = false);
         if self.resume.take() {
             self.store.update_view(ViewChange::Play(true));
         }
@@ -79,7 +79,7 @@ impl Drag {
 impl Drop for Drag {
     fn drop(&mut self) {
         if self.store.read_view(|view| view.is_dragging) {
-            self.store.update_view(ViewChange::Drag(false));
+            self.store.edit_view(|view| view.is_dragging = false);
         }
     }
 }
@@ -116,17 +116,10 @@ pub(crate) fn scrubber(
     steps: &Rc<[Time]>,
 ) -> Html {
     let now = store.read(|session| session.now());
-    let onpointerdown = Callback::from({
-        let drag = drag.clone();
-        let steps = steps.clone();
-        move |event: PointerEvent| drag.press(&event, span, &steps)
-    });
-    let onpointermove = Callback::from({
-        let drag = drag.clone();
-        let steps = steps.clone();
-        move |event: PointerEvent| drag.track_pointer(&event, &steps)
-    });
-    let released = drag.clone();
+    let (pressed, moved, released) = (drag.clone(), drag.clone(), drag.clone());
+    let (steps_on_press, steps_on_move) = (steps.clone(), steps.clone());
+    let onpointerdown = Callback::from(move |event: PointerEvent| pressed.press(&event, span, &steps_on_press));
+    let onpointermove = Callback::from(move |event: PointerEvent| moved.track_pointer(&event, &steps_on_move));
     let release = Callback::from(move |_: PointerEvent| released.release());
     let until = timeline.until;
     let onkeydown = store.callback(move |store, event: KeyboardEvent| {

@@ -85,7 +85,7 @@ pub(crate) fn Track(TrackProps { has_events, of_node }: &TrackProps) -> Html {
     use_effect_with(store.clone(), {
         let drag = drag.clone();
         move |store| {
-            let frames = store.clock().subscribe_frames(move |_| drag.seek());
+            let frames = store.clock().frames.subscribe(move |_| drag.seek());
             move || drop(frames)
         }
     });
@@ -203,10 +203,11 @@ impl LayerBuilder<'_> {
                 </text>
             }
         };
+        let axis = ticks(self.span, self.width).into_iter().map(|time| tick(self.store, time, self.span)).collect();
         Layers {
             marks: marks(self.store, &clusters, self.span),
             bands,
-            guides: svg_layer("axis", self.ticks()),
+            guides: svg_layer("axis", axis),
             labels: svg_layer("band-labels", labels),
             steps: Rc::default(),
         }
@@ -240,14 +241,6 @@ impl LayerBuilder<'_> {
             band_layouts.push((position, layout));
         }
         band_layouts
-    }
-
-    fn ticks(&self) -> Html {
-        html! {
-            for time in ticks(self.span, self.width) {
-                { tick(self.store, time, self.span) }
-            }
-        }
     }
 }
 

@@ -7,7 +7,7 @@ use crate::store::Store;
 use gloo::events::EventListener;
 use std::cell::RefCell;
 use std::rc::Rc;
-use web_sys::{HtmlTextAreaElement, Window};
+use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 thread_local! {
@@ -15,17 +15,19 @@ thread_local! {
     static DRAFTS: RefCell<Vec<(String, Rc<RefCell<Draft>>)>> = const { RefCell::new(Vec::new()) };
 }
 
-impl Storage for Window {
+struct LocalStorage;
+
+impl Storage for LocalStorage {
     fn get(&self, key: &str) -> Option<String> {
-        storage::get(self, key)
+        storage::get(key)
     }
 
     fn set(&self, key: &str, value: &str) -> bool {
-        storage::set(self, key, value)
+        storage::set(key, value)
     }
 
     fn remove(&self, key: &str) {
-        storage::remove(self, |other| other == key);
+        storage::remove(|other| other == key);
     }
 }
 
@@ -36,7 +38,7 @@ pub(crate) fn open_draft(store: &Store, name: &str, initial: &str) -> Rc<RefCell
             draft.borrow_mut().refresh();
             return draft.clone();
         }
-        let storage = storing_window(store).map(|window| Rc::new(window) as Rc<dyn Storage>);
+        let storage = stores_work(store).then(|| Rc::new(LocalStorage) as Rc<dyn Storage>);
         let draft = Rc::new(RefCell::new(Draft::open(storage, name, initial)));
         drafts.push((name.to_owned(), draft.clone()));
         draft
@@ -47,12 +49,14 @@ pub(crate) fn open_draft(store: &Store, name: &str, initial: &str) -> Rc<RefCell
 pub(crate) fn delete_drafts(store: &Store, prefix: &str) {
     DRAFTS.with_borrow_mut(|drafts| drafts.retain(|(name, _)| !name.starts_with(prefix)));
     let prefix = format!("{KEY_PREFIX}{prefix}");
-    storing_window(store).inspect(|window| storage::remove(window, |key| key.starts_with(&prefix)));
+    if stores_work(store) {
+        storage::remove(|key| key.starts_with(&prefix));
+    }
 }
 
-/// Returns the window whose storage keeps the user's work. An embed keeps it in memory.
-pub(crate) fn storing_window(store: &Store) -> Option<Window> {
-    if store.settings().embedded { None } else { web_sys::window() }
+/// Returns whether the user's work goes into local storage. An embed keeps it in memory.
+pub(crate) fn stores_work(store: &Store) -> bool {
+    !store.settings().embedded
 }
 
 /// A component's draft. The component is rendered again when the draft changes, in this tab or in another.
@@ -138,16 +142,15 @@ impl DraftHandle {
     }
 
     /// A page in the browser's back-forward cache misses `storage` events, and gets `pageshow` when it returns.
-    fn follow_other_tabs(&self) -> Option<[EventListener; 2]> {
-        let window = web_sys::window()?;
-        Some(["storage", "pageshow"].map(|name| {
+    fn follow_other_tabs(&self) -> [EventListener; 2] {
+        ["storage", "pageshow"].map(|name| {
             let this = self.clone();
-            EventListener::new(&window, name, move |_| {
+            EventListener::new(&gloo::utils::window(), name, move |_| {
                 let has_changed = this.draft.borrow_mut().refresh();
                 if has_changed {
                     this.rerender.force_update();
                 }
             })
-        }))
+        })
     }
 }

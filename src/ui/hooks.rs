@@ -56,7 +56,7 @@ impl Watch {
             self.pointing.then(|| store.pointing().subscribe(rerender())),
             self.clock.then(|| {
                 let rerender = rerender();
-                store.clock().subscribe_ticks(move |_| rerender())
+                store.clock().ticks.subscribe(move |_| rerender())
             }),
         ]
     }

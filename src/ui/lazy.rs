@@ -9,6 +9,7 @@ use consistory_session::Topics;
 use consistory_session::words::Language;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
+use gloo::utils::{document_element, window};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -251,8 +252,7 @@ fn Lazy(&LazyProps { id }: &LazyProps) -> Html {
     use_effect_with(has_failed, {
         let status = status.setter();
         move |has_failed| {
-            let window = if *has_failed { web_sys::window() } else { None };
-            let online = window.map(|window| EventListener::new(&window, "online", move |_| status.set(Status::Idle)));
+            let online = has_failed.then(|| EventListener::new(&window(), "online", move |_| status.set(Status::Idle)));
             move || drop(online)
         }
     });
@@ -299,12 +299,11 @@ pub(crate) fn not_loaded(store: &Store, retry: Callback<MouseEvent>) -> Html {
 
 /// Renders the button that repeats a download. If the host has replaced this version's files, it reloads the page instead.
 pub(crate) fn retry_button(store: &Store, retry: Callback<MouseEvent>) -> Html {
-    let root = web_sys::window().and_then(|window| window.document()?.document_element());
-    let is_outdated = root.is_some_and(|root| root.has_attribute("data-outdated"));
+    let is_outdated = document_element().has_attribute("data-outdated");
     let reload = store.callback(|store, _| {
         store.save();
         // If a sandbox forbids reloading, the user can still use the browser's reload button.
-        let _ = web_sys::window().map(|window| window.location().reload());
+        let _ = window().location().reload();
     });
     let (label, onclick) = if is_outdated { ("notice.reload", reload) } else { ("notice.retry", retry) };
     button(store, "button button-small", label, onclick)

@@ -16,18 +16,6 @@ pub(crate) struct TabRow {
     pub(crate) selected: usize,
 }
 
-impl TabRow {
-    /// Returns the element id of the tab at `position`.
-    fn tab_id(&self, position: usize) -> String {
-        format!("{}-tab-{position}", self.id)
-    }
-
-    /// Returns the element id of the selected panel.
-    fn panel_id(&self) -> String {
-        format!("{}-panel", self.id)
-    }
-}
-
 /// Returns the index of the tab that a key selects.
 fn index_for_key(key: &str, selected: usize, count: usize) -> Option<usize> {
     match key {
@@ -59,28 +47,12 @@ fn select_by_key(row: &TabRow, on_select: &Callback<usize>) -> Callback<Keyboard
     })
 }
 
-/// Renders the tabs and the selected panel, which is created anew whenever another tab is selected.
+/// Renders the tabs and the selected panel, which is created anew whenever another tab is selected. Arrow keys, Home and
+/// End select a tab, and `on_select` receives its index.
 pub(crate) fn tabs(row: &TabRow, on_select: &Callback<usize>, panel: Html) -> Html {
-    html! {
-        <div class="tabs">
-            { tab_list(row, on_select) }
-            <div
-                key={row.selected}
-                id={row.panel_id()}
-                class="tab-panel"
-                role="tabpanel"
-                aria-labelledby={row.tab_id(row.selected)}
-                tabindex="0"
-            >
-                { panel }
-            </div>
-        </div>
-    }
-}
-
-/// Renders the tabs. Arrow keys, Home and End select a tab, and `on_select` receives its index.
-fn tab_list(row: &TabRow, on_select: &Callback<usize>) -> Html {
-    html! {
+    let tab_id = |position: usize| format!("{}-tab-{position}", row.id);
+    let panel_id = format!("{}-panel", row.id);
+    let list = html! {
         <div key="list" class="tab-list" role="tablist" aria-label={row.label.clone()} onkeydown={select_by_key(row, on_select)}>
             for (position, title) in row.titles.iter().enumerate() {
                 <button
@@ -88,15 +60,23 @@ fn tab_list(row: &TabRow, on_select: &Callback<usize>) -> Html {
                     type="button"
                     role="tab"
                     class="tab"
-                    id={row.tab_id(position)}
+                    id={tab_id(position)}
                     aria-selected={aria_bool(position == row.selected)}
-                    aria-controls={(position == row.selected).then(|| row.panel_id())}
+                    aria-controls={(position == row.selected).then(|| panel_id.clone())}
                     tabindex={if position == row.selected { "0" } else { "-1" }}
                     onclick={on_select.reform(move |_: MouseEvent| position)}
                 >
                     { title.clone() }
                 </button>
             }
+        </div>
+    };
+    html! {
+        <div class="tabs">
+            { list }
+            <div key={row.selected} id={panel_id} class="tab-panel" role="tabpanel" aria-labelledby={tab_id(row.selected)} tabindex="0">
+                { panel }
+            </div>
         </div>
     }
 }

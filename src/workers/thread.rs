@@ -3,6 +3,7 @@
 use super::{Request, Response, decode, encode};
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::Timeout;
+use gloo::utils::{document, window};
 use js_sys::{Array, Reflect};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -60,11 +61,11 @@ impl Shared {
 impl Thread {
     /// Returns `None` in a sandbox without an origin, and in the single-file build, which has no URLs for its parts.
     fn start() -> Option<Self> {
-        let window = web_sys::window()?;
+        let window = window();
         if window.origin() == "null" || Reflect::has(&window, &JsValue::from_str("consistoryFile")).ok()? {
             return None;
         }
-        let boot = window.document()?.query_selector("script[data-js][data-wasm]").ok()??;
+        let boot = document().query_selector("script[data-js][data-wasm]").ok()??;
         let base = Url::new_with_base(&boot.get_attribute("src")?, &boot.base_uri().ok()??).ok()?.href();
         let url =
             |attribute| Some(JsValue::from(Url::new_with_base(&boot.get_attribute(attribute)?, &base).ok()?.href()));
@@ -110,7 +111,7 @@ impl Drop for Thread {
 
 /// Returns a worker for each core, or none if they cannot start.
 pub(super) fn take() -> Vec<Thread> {
-    let cores = web_sys::window().map_or(1.0, |window| window.navigator().hardware_concurrency()).max(1.0);
+    let cores = window().navigator().hardware_concurrency().max(1.0);
     let count = (0..THREADS_MAX).take_while(|index| f64::from(*index) < cores).count();
     SPARE.take().into_iter().filter(Thread::is_reusable).chain(std::iter::from_fn(Thread::start)).take(count).collect()
 }

@@ -15,6 +15,7 @@ use consistory_session::{SessionError, Topics};
 use entry::HistoryEntry;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
+use gloo::utils::document;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
@@ -55,7 +56,7 @@ pub(crate) fn start(store: &Store) -> Rc<dyn Fn()> {
         store.subscribe_view(move || on_view.clone().schedule_save()),
         // Every user action notifies all topics; the passing of time never notifies this one.
         store.subscribe_to(Topics::PARAMETERS, move || on_topics.clone().schedule_save()),
-        store.clock().subscribe_ticks(move |_| {
+        store.clock().ticks.subscribe(move |_| {
             if on_tick.is_playing() {
                 on_tick.clone().schedule_playback_save();
             } else {
@@ -63,14 +64,11 @@ pub(crate) fn start(store: &Store) -> Rc<dyn Fn()> {
             }
         }),
     ];
-    let document = web_sys::window().and_then(|window| window.document());
     // A phone may kill a hidden page without warning.
-    let hidden = document.map(|document| {
-        EventListener::new(&document.clone(), "visibilitychange", move |_| {
-            if document.hidden() {
-                on_hidden.write();
-            }
-        })
+    let hidden = EventListener::new(&document(), "visibilitychange", move |_| {
+        if document().hidden() {
+            on_hidden.write();
+        }
     });
     Rc::new(move || {
         let _owned = (&subscriptions, &hidden);
@@ -167,10 +165,8 @@ impl Autosave {
         // Without branches, the link of a run that is too large to save loses nothing.
         let entry = entry.filter(|entry| is_long || has_branches || *entry != HistoryEntry::Lost);
         let fragment = if is_long { origin_fragment(&store) } else { link.to_owned() };
-        let warning = match (
-            store.address().write(&fragment, entry.as_ref().map(HistoryEntry::state).as_deref(), false),
-            entry,
-        ) {
+        let state = entry.as_ref().map(HistoryEntry::state);
+        let warning = match (store.address().write(&fragment, state.as_deref(), false), entry) {
             (Err(WriteError::Superseded), _) => return,
             (Err(WriteError::Refused), _) => {
                 let is_edited = has_branches || link.starts_with("#/s/") || link.starts_with("#/v/");

@@ -1,9 +1,7 @@
 //! The latest edited runs in local storage, by link, so that a bookmark or a new tab opens their other branches too.
 
 use crate::browser::storage;
-use consistory_kernel::Digest;
-use std::hash::Hasher;
-use web_sys::Window;
+use crate::drafts::digest;
 
 /// The storage key of the runs. The value has one line per run, newest first, holding its key and its text.
 const STORAGE_KEY: &str = "consistory.runs";
@@ -18,28 +16,26 @@ const RUN_CHARACTERS_MAX: usize = 128 * 1024;
 
 /// Returns the key under which the run with this link is stored.
 pub(super) fn key_of(link: &str) -> String {
-    let mut digest = Digest::default();
-    digest.write(link.as_bytes());
-    format!("{:016x}", digest.value())
+    format!("{:016x}", digest(link))
 }
 
 /// Returns all stored runs, or `None` if a newer release has written them. This one must then leave them alone.
-fn read(window: &Window) -> Option<String> {
-    let is_known = storage::get(window, VERSION_KEY).is_none_or(|version| version == VERSION);
-    is_known.then(|| storage::get(window, STORAGE_KEY).unwrap_or_default())
+fn read() -> Option<String> {
+    let is_known = storage::get(VERSION_KEY).is_none_or(|version| version == VERSION);
+    is_known.then(|| storage::get(STORAGE_KEY).unwrap_or_default())
 }
 
 /// Returns the text of a stored run.
 pub(super) fn find(key: &str) -> Option<String> {
-    read(&web_sys::window()?)?.lines().find_map(|line| Some(line.strip_prefix(key)?.strip_prefix(' ')?.to_owned()))
+    read()?.lines().find_map(|line| Some(line.strip_prefix(key)?.strip_prefix(' ')?.to_owned()))
 }
 
 /// Stores a run, replacing the version stored under `previous_key`. Returns false if storage is full or unavailable.
 pub(super) fn store(key: &str, text: &str, previous_key: Option<&str>) -> bool {
-    let Some(window) = web_sys::window().filter(|_| text.len() <= RUN_CHARACTERS_MAX) else { return false };
-    let Some(stored) = read(&window) else { return false };
-    storage::set(&window, VERSION_KEY, VERSION)
-        && storage::set(&window, STORAGE_KEY, &prepend_run(&stored, &[key, " ", text].concat(), previous_key))
+    let Some(stored) = read() else { return false };
+    text.len() <= RUN_CHARACTERS_MAX
+        && storage::set(VERSION_KEY, VERSION)
+        && storage::set(STORAGE_KEY, &prepend_run(&stored, &[key, " ", text].concat(), previous_key))
 }
 
 /// Prepends `newest` to the saved runs, and drops the entries that it replaces and the oldest ones beyond the limits.

@@ -39,14 +39,9 @@ impl HeaderEntry {
 
     /// Renders the link to the course.
     pub(super) fn course_link(store: &Store) -> Html {
-        let (entry, class) = (Self::Course, "button button-quiet");
-        page_link(
-            class,
-            COURSE.to_owned(),
-            entry.is_current(store),
-            store.word(entry.title_key(store)).into(),
-            entry.onclick(store),
-        )
+        let entry = Self::Course;
+        let title = store.word(entry.title_key(store)).into();
+        page_link("button button-quiet", COURSE.to_owned(), entry.is_current(store), title, entry.onclick(store))
     }
 
     /// Renders the entry as an item of the popover `menu`.

@@ -4,42 +4,20 @@ use crate::store::Store;
 use crate::ui::lazy::{LazyId, lazy};
 use crate::ui::menu::{MenuButton, menu_with};
 use consistory_scene::{Text, text};
+use consistory_session::gallery;
 use consistory_session::scenario::CustomText;
-use consistory_session::{GalleryItem, gallery};
 use yew::prelude::*;
 
-/// The ids of the open protocol and scenario.
-struct Location {
-    protocol: &'static str,
-    scenario: Option<&'static str>,
-    /// Whether a comparison is open.
-    is_comparison: bool,
-}
-
-impl Location {
-    fn read(store: &Store) -> Self {
-        store.read(|session| Self {
-            protocol: session.protocol(),
-            scenario: session.scenario(),
-            is_comparison: session.as_contest().is_some(),
-        })
-    }
-
-    /// Returns the gallery item that the run started from.
-    fn gallery_item(&self) -> Option<&'static GalleryItem> {
-        gallery().iter().find(|item| Some(item.id) == self.scenario)
-    }
-}
-
 /// Returns the display names of the protocol and of the scenario or comparison.
-fn names(store: &Store, location: &Location) -> [String; 2] {
-    let protocol_item = gallery().iter().find(|item| item.protocol == location.protocol);
-    let protocol = if location.is_comparison {
+fn names(store: &Store) -> [String; 2] {
+    let (protocol, is_comparison) = store.read(|session| (session.protocol(), session.as_contest().is_some()));
+    let protocol_item = gallery().iter().find(|item| item.protocol == protocol);
+    let protocol = if is_comparison {
         store.word("header.side-by-side")
     } else {
-        protocol_item.map_or_else(|| location.protocol.to_owned(), |item| store.text(&item.protocol_title))
+        protocol_item.map_or_else(|| protocol.to_owned(), |item| store.text(&item.protocol_title))
     };
-    let scenario = match scenario_title(store, location) {
+    let scenario = match scenario_title(store) {
         Some(title) => store.text(&title),
         None => store.word("header.own-run"),
     };
@@ -47,7 +25,7 @@ fn names(store: &Store, location: &Location) -> [String; 2] {
 }
 
 /// Returns the title of the scenario or comparison, or `None` if the user has made the run and given it no title.
-fn scenario_title(store: &Store, location: &Location) -> Option<Text> {
+fn scenario_title(store: &Store) -> Option<Text> {
     // When the user views the run as one node, the page hides everything that this node does not know. The scenario's
     // title is hidden too, because it often names the fault.
     if let Some(viewer) = store.viewer()
@@ -55,24 +33,25 @@ fn scenario_title(store: &Store, location: &Location) -> Option<Text> {
     {
         return Some(text!("stage.view-as", node = viewer.node));
     }
-    if let Some(item) = location.gallery_item() {
+    let (scenario, is_comparison) = store.read(|session| (session.scenario(), session.as_contest().is_some()));
+    if let Some(item) = gallery().iter().find(|item| Some(item.id) == scenario) {
         return Some(item.title.clone());
     }
     // A single run without a title falls back to its protocol's title, which the header already shows.
     let title = store.read(|session| session.story().title)?;
     let is_written_by_user = CustomText::is_custom(&title);
-    (location.is_comparison || is_written_by_user).then_some(title)
+    (is_comparison || is_written_by_user).then_some(title)
 }
 
 /// Returns the document title.
 pub(crate) fn title(store: &Store) -> String {
-    let [protocol, scenario] = names(store, &Location::read(store));
+    let [protocol, scenario] = names(store);
     [scenario.as_str(), protocol.as_str(), "Consistory"].join(" – ")
 }
 
 /// Renders the two menus, whose items are loaded on demand.
 pub(super) fn menus(store: &Store) -> Html {
-    let [protocol, scenario] = names(store, &Location::read(store));
+    let [protocol, scenario] = names(store);
     let menu = |id, label_key, name: String, items| {
         let label = format!("{}: {name}", store.word(label_key));
         let button = MenuButton { id, title: Some(name), icon: None, label, class: "button-quiet" };

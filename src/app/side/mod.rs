@@ -11,6 +11,7 @@ use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::{Icon, icon};
 use crate::ui::lazy::{LazyId, lazy};
 use consistory_session::Topics;
+use gloo::utils::document;
 use panels::{PanelStack, panel_title, tab_switch};
 use web_sys::Element;
 use yew::prelude::*;
@@ -26,9 +27,7 @@ pub(crate) fn SidePanel() -> Html {
     let node = use_node_ref();
     let is_drawer = layout == Layout::Medium && panel != Panel::Script;
     use_drawer_focus(&node, is_drawer && is_open);
-    use_effect_with(has_selection, |_| {
-        reveal_focused_row();
-    });
+    use_effect_with(has_selection, |_| _ = reveal_focused_row());
 
     let onkeydown = store.callback(move |store, event: KeyboardEvent| {
         let enclosing_menu = || event.target_dyn_into::<Element>()?.closest("[popover]").ok()?;
@@ -66,7 +65,7 @@ fn use_drawer_focus(drawer: &NodeRef, is_open: bool) {
     let opener = use_mut_ref(|| None);
     use_effect_with((is_open, drawer.clone()), move |(is_open, drawer)| {
         if *is_open {
-            let active = web_sys::window().and_then(|window| window.document()?.active_element());
+            let active = document().active_element();
             // A menu closes with the click on its item, so the focus has to return to the menu's button.
             let menu = active.as_ref().and_then(|active| active.closest(".menu-anchor").ok()?);
             opener.replace(menu.and_then(|menu| menu.first_element_child()).or(active));
@@ -79,7 +78,7 @@ fn use_drawer_focus(drawer: &NodeRef, is_open: bool) {
 
 /// Scrolls the active panel if the details, which take its lower half, have covered the row that was just selected.
 fn reveal_focused_row() -> Option<()> {
-    let row = web_sys::window()?.document()?.active_element()?.closest(".side-panel button").ok()??;
+    let row = document().active_element()?.closest(".side-panel button").ok()??;
     let panel = row.closest(".side-panel").ok()??;
     let covered = row.get_bounding_client_rect().bottom() - panel.get_bounding_client_rect().bottom();
     panel.scroll_by_with_x_and_y(0.0, covered.max(0.0));

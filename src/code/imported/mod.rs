@@ -178,7 +178,7 @@ fn open(store: &Store, run: &LoggedRun) -> Result<(), SessionError> {
     let allowed_actions = Vec::new();
     store.set_guard(Some((guard, allowed_actions)));
     // Generate captions from the run's events.
-    store.update_view(ViewChange::Narrate(store.run_id()));
+    store.edit_view(|view| view.narrated_run = Some(store.run_id()));
     Ok(())
 }
 

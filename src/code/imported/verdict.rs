@@ -112,7 +112,7 @@ fn event(store: &Store, step: &LoggedStep, source: Option<String>) -> Html {
 
 /// Scrolls to the top of the page, because the narrow layout shows the run there.
 fn show_run() {
-    if let Some(page) = web_sys::window().and_then(|window| window.document()?.query_selector(".log-page").ok()?) {
+    if let Ok(Some(page)) = gloo::utils::document().query_selector(".log-page") {
         page.set_scroll_top(0);
     }
 }

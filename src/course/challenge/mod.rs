@@ -11,8 +11,8 @@ use super::progress::{Record, use_record};
 use super::score::use_score_report;
 use super::{assign, assignment};
 use crate::browser::url::page_url;
+use crate::store::Store;
 use crate::store::view::Detail;
-use crate::store::{Store, ViewChange};
 use crate::ui::elements::text_button;
 use crate::ui::hooks::{Watch, use_store};
 use actions::Actions;
@@ -178,7 +178,7 @@ impl Task {
     fn show(&self, store: &Store, run: LiveRun) {
         super::player::show(store, run, self.until(), RUN_MAX);
         if self.challenge.has_cards_only {
-            store.update_view(ViewChange::Detail(Detail::Cards));
+            store.edit_view(|view| view.detail = Detail::Cards);
         }
     }
 

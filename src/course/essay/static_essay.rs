@@ -28,8 +28,7 @@ const HIDDEN_MS: u32 = 200;
 /// Downloads the essay's language and protocols, and mounts the live body. Returns `None` if any of this fails. The
 /// still body then stays in place.
 pub(crate) async fn start(library: Library, loader: Loader, components: ComponentLoader) -> Option<()> {
-    let window = web_sys::window()?;
-    let dom = window.document()?;
+    let dom = gloo::utils::document();
     let still = dom.query_selector(".essay-still").ok()??;
     let live = dom.query_selector(".essay-live").ok()??;
     let document = Document::parse(&live.get_attribute("data-source")?).ok()?;
@@ -46,16 +45,16 @@ pub(crate) async fn start(library: Library, loader: Loader, components: Componen
     let has_formulas = document.has_formulas();
     let Document::Lesson(lesson) = document else { return None };
     let (run, _) = lesson.steps[0].clip.open_at_end().ok()?;
-    let settings = Settings { language, ..Settings::load(&window) };
-    let store = Store::of_figure(Box::new(run), Some(library), settings, current_layout(&window), loader);
+    let settings = Settings { language, ..Settings::load() };
+    let store = Store::of_figure(Box::new(run), Some(library), settings, current_layout(), loader);
     if has_formulas {
         math::load(&store).await;
     }
-    settings.apply(&window);
+    settings.apply();
     consistory_course::WORDS.into_iter().for_each(register_words);
     install_shared();
     printing::listen(&store);
-    listen_to_size(&store)?.forget();
+    listen_to_size(&store).forget();
     let props = StaticEssayProps { store, components, lesson: Rc::new(lesson), still, live: live.clone() };
     yew::Renderer::<StaticEssay>::with_root_and_props(live, props).render();
     Some(())
@@ -138,9 +137,7 @@ fn replace(still: &Element, live: &Element) {
     for (old, new) in old.iter().zip(&new) {
         new.set_id(&old.id());
     }
-    if let Some(window) = web_sys::window()
-        && let Some((section, old_top)) = anchor
-    {
-        window.scroll_by_with_x_and_y(0.0, top(section) - old_top);
+    if let Some((section, old_top)) = anchor {
+        gloo::utils::window().scroll_by_with_x_and_y(0.0, top(section) - old_top);
     }
 }

@@ -46,7 +46,7 @@ pub(super) fn Results(ResultsProps { graded, on_watch }: &ResultsProps) -> Html 
     let is_whole_assignment = graded.wrong_answers.is_some();
     use_effect_with((), |()| {
         // The page's heading takes the focus in its own effect, so the row is focused in a later task.
-        let row = |index| web_sys::window()?.document()?.get_element_by_id(&format!("course-row-{index}"));
+        let row = |index| gloo::utils::document().get_element_by_id(&format!("course-row-{index}"));
         wasm_bindgen_futures::spawn_local(async move { focus::set(LAST_WATCHED.take().and_then(row)) });
     });
     let save = store.callback({

@@ -16,6 +16,7 @@ use consistory_scene::text;
 use consistory_session::views::plot::{Axis, Filter, Overlay, Plot};
 use consistory_session::{Command, Selection, Topics};
 use gloo::events::{EventListener, EventListenerOptions};
+use gloo::utils::window;
 use paint::Painter;
 use stamps::TimestampTable;
 use std::cell::{Cell, RefCell};
@@ -44,7 +45,7 @@ impl Chart {
     fn paint(&self, store: &Store) {
         let mut painter = self.painter.borrow_mut();
         let Some(painter) = &mut *painter else { return };
-        let pixel_ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio());
+        let pixel_ratio = window().device_pixel_ratio();
         let cone = store.cone();
         let language = store.settings().language;
         let time = move |time: Time| milliseconds(language, time);
@@ -284,7 +285,7 @@ fn attach(store: &Store, chart: &Rc<Chart>, canvas: &HtmlCanvasElement) -> (Even
             chart.paint(&tick_store);
         }
     };
-    (wheel, store.clock().subscribe_ticks(on_tick))
+    (wheel, store.clock().ticks.subscribe(on_tick))
 }
 
 /// Keeps the plot up to date, and paints it after every render and every tick of the clock.
@@ -304,9 +305,9 @@ fn use_painting(store: &Store, chart: &Rc<Chart>, canvas: &NodeRef, filter: Filt
     use_effect_with((store.settings().theme, canvas.clone()), {
         let chart = chart.clone();
         move |(_, canvas)| {
-            let (Some(window), Some(probe)) = (web_sys::window(), canvas.cast::<HtmlElement>()) else { return };
+            let Some(probe) = canvas.cast::<HtmlElement>() else { return };
             if let Some(painter) = &mut *chart.painter.borrow_mut() {
-                painter.set_palette(Palette::read(&window, &probe));
+                painter.set_palette(Palette::read(&window(), &probe));
             }
         }
     });

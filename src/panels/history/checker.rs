@@ -44,7 +44,7 @@ pub(crate) fn Checker() -> Html {
         }
         let linked = linked.clone();
         let follow = move |_: &Event| linked.set(linked_history());
-        let listener = web_sys::window().map(|window| EventListener::new(&window, "popstate", follow));
+        let listener = EventListener::new(&gloo::utils::window(), "popstate", follow);
         move || drop(listener)
     });
     if let Some(text) = &*linked {

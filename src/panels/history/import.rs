@@ -301,7 +301,7 @@ impl Import {
     fn import_new(&self, input_file: InputFile) {
         self.reset_view();
         self.read(input_file, || {
-            focus::set(web_sys::window().and_then(|window| window.document()?.get_element_by_id(RESULT_ID)));
+            focus::set(gloo::utils::document().get_element_by_id(RESULT_ID));
         });
     }
 

@@ -232,6 +232,6 @@ impl Editor {
 
     /// Called after each render.
     pub(super) fn move_focus(&self) {
-        focus::set(self.next_focus.take().and_then(|id| web_sys::window()?.document()?.get_element_by_id(&id)));
+        focus::set(self.next_focus.take().and_then(|id| gloo::utils::document().get_element_by_id(&id)));
     }
 }

@@ -2,13 +2,13 @@
 
 use super::catalog::Catalog;
 use super::caveats::Caveat;
+use super::dependencies::Edge;
 use super::error::Error;
-use super::execution::{Execution, Stop};
-use super::key::Key;
-use super::language::{self, Statement};
+use super::execution::{Execution, Executor, Stop};
+use super::language::Statement;
 use super::locks::{Lock, Locks, Resource};
 use super::op::Reply;
-use super::prepare::{Action, Prepared};
+use super::prepare::Prepared;
 use super::races::Races;
 use super::sessions::{Record, Session};
 use super::ssi::Conflicts;
@@ -76,9 +76,8 @@ pub(super) enum Event {
     Executed(Rc<Execution>),
     Responded(ProcessId, Option<Error>),
     Contended(Rc<Contention>),
-    /// A transaction must abort because of these two read-write conflicts. Each consists of the reader, the key and the
-    /// writer.
-    Dangerous([(TxnId, Key, TxnId); 2]),
+    /// A transaction must abort because of these two read-write conflicts.
+    Dangerous([Edge; 2]),
     Committed(TxnId),
     Aborted(TxnId, Option<Error>),
 }
@@ -183,6 +182,16 @@ impl Database {
         snapshot
     }
 
+    /// Returns the snapshot for a query. The first query of a serializable transaction also starts the tracking of the
+    /// transaction's conflicts.
+    pub(super) fn query_snapshot(&mut self, cx: &mut Cx<'_>, txn: TxnId) -> Snapshot {
+        let snapshot = self.snapshot(cx, txn);
+        if self.open[&txn].level == Level::Serializable {
+            self.conflicts.join(snapshot);
+        }
+        snapshot
+    }
+
     /// Returns the database's time, in seconds. The clock advances by one with every write, so that it does not depend
     /// on network latencies.
     pub(super) fn clock(&self) -> u32 {
@@ -239,11 +248,13 @@ impl Database {
         trace!(cx, "run", txn);
         // Every lock that is granted from now on records this statement's number.
         self.locks.statement = self.open[&txn].statement;
-        let result = match cx.config().engine {
-            Engine::Postgres => self.execute_postgres(cx, &mut execution),
-            Engine::MySql => self.execute_innodb(cx, &mut execution),
+        let prepared = execution.prepared.clone();
+        let mut executor = Executor { database: self, cx, execution: &mut execution, prepared: &prepared, txn };
+        let result = match executor.cx.config().engine {
+            Engine::Postgres => executor.execute_postgres(),
+            Engine::MySql => executor.execute_innodb(),
         };
-        let outputs = execution.rows.iter().try_for_each(|(_, row)| execution.prepared.check_outputs(row));
+        let outputs = execution.rows.iter().try_for_each(|(_, row)| prepared.check_outputs(row));
         let result = outputs.map_err(Stop::Fail).and(result);
         self.locks.stop_waiting(txn);
         match result {
@@ -400,25 +411,6 @@ impl Database {
         if transaction.level < Level::RepeatableRead || cx.has_mutant(Mutant::NewSnapshots) {
             trace!(cx, "drop-snapshot");
             transaction.snapshot = None;
-        }
-    }
-
-    /// Decides what to do about a locked row. Returns `true` if the statement waits for the row. With `SKIP LOCKED`,
-    /// notes that a row was skipped and returns `false`. With `NOWAIT`, returns an error.
-    pub(super) fn may_wait(&self, cx: &Cx<'_>, execution: &mut Execution, request: &Lock) -> Result<bool, Error> {
-        let Action::Lock(locking) = execution.prepared.action else { return Ok(true) };
-        match locking.contention {
-            language::Contention::Wait => Ok(true),
-            language::Contention::Skip => {
-                because(cx, || self.explain_obstacle("isolation.why.skips", Weight::Step, request));
-                execution.has_skipped = true;
-                Ok(false)
-            }
-            language::Contention::Fail => {
-                let client = self.open[&execution.txn].client;
-                because(cx, || self.explain_obstacle("isolation.why.nowait", Weight::Cause, request).sets(client));
-                Err(Error::Locked(execution.prepared.table.name().clone()))
-            }
         }
     }
 

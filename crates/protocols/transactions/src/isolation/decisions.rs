@@ -63,9 +63,9 @@ impl Database {
         self.verdict(self.open[&victim].client, Weight::Step, text!(key, waits))
     }
 
-    /// Explains a dangerous structure. Each conflict consists of the reader, the key and the writer.
-    pub(super) fn explain_doom(&self, victim: TxnId, conflicts: &[(TxnId, Key, TxnId); 2]) -> Decision {
-        let [first, second] = conflicts.each_ref().map(|(reader, key, writer)| {
+    /// Explains a dangerous structure.
+    pub(super) fn explain_doom(&self, victim: TxnId, conflicts: &[Edge; 2]) -> Decision {
+        let [first, second] = conflicts.each_ref().map(|Edge { from: reader, to: writer, key, .. }| {
             text!("isolation.why.rw", one = self.name(*reader), other = self.name(*writer), key = self.key_name(key))
         });
         self.verdict(self.open[&victim].client, Weight::Step, text!("isolation.why.doomed", first, second))

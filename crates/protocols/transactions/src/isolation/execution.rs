@@ -1,16 +1,18 @@
 //! The progress of a statement that reads or writes rows. It is kept so that a statement which has waited for a lock
 //! can continue where it stopped.
 
+use super::database::Database;
 use super::error::Error;
 use super::insertion::Stage;
 use super::key::Key;
-use super::language::Statement;
+use super::language::{Contention, Statement};
 use super::locks::Lock;
-use super::prepare::Prepared;
+use super::prepare::{Action, Prepared};
 use super::store::{Row, Version};
 use super::writes::Write;
-use super::{Level, TxnId};
+use super::{Cx, Level, TxnId};
 use consistory_kernel::Map;
+use consistory_protocol_api::decisions::{Weight, because};
 use core::cmp::Ordering;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -160,5 +162,38 @@ impl Execution {
             (Some(_), None) => Ordering::Greater,
             (None, None) => Ordering::Equal,
         });
+    }
+}
+
+/// Advances an [`Execution`] until it completes, fails or has to wait. The engines and the modules `writes`,
+/// `insertion` and `ssi` add its methods.
+pub(super) struct Executor<'a, 'c> {
+    pub(super) database: &'a mut Database,
+    pub(super) cx: &'a mut Cx<'c>,
+    pub(super) execution: &'a mut Execution,
+    /// The execution's statement, which can be borrowed while the execution changes.
+    pub(super) prepared: &'a Prepared,
+    pub(super) txn: TxnId,
+}
+
+impl Executor<'_, '_> {
+    /// Decides what to do about a locked row. Returns `true` if the statement waits for the row. With `SKIP LOCKED`,
+    /// notes that a row was skipped and returns `false`. With `NOWAIT`, returns an error.
+    pub(super) fn may_wait(&mut self, request: &Lock) -> Result<bool, Error> {
+        let Action::Lock(locking) = self.prepared.action else { return Ok(true) };
+        match locking.contention {
+            Contention::Wait => Ok(true),
+            Contention::Skip => {
+                because(self.cx, || self.database.explain_obstacle("isolation.why.skips", Weight::Step, request));
+                self.execution.has_skipped = true;
+                Ok(false)
+            }
+            Contention::Fail => {
+                let client = self.database.open[&self.txn].client;
+                let cause = || self.database.explain_obstacle("isolation.why.nowait", Weight::Cause, request);
+                because(self.cx, || cause().sets(client));
+                Err(Error::Locked(self.prepared.table.name().clone()))
+            }
+        }
     }
 }

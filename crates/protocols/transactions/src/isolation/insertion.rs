@@ -3,10 +3,10 @@
 //! An "id" is the value of a generated column, such as `AUTO_INCREMENT`. The "arbiters" of a statement are the unique
 //! indexes whose duplicates it resolves instead of failing.
 
+use super::Engine;
 use super::catalog::Table;
-use super::database::Database;
 use super::error::Error;
-use super::execution::{Execution, Stop};
+use super::execution::{Executor, Stop};
 use super::key::{Key, Range};
 use super::language::{Expression, Value};
 use super::prepare::{NewRows, Resolution};
@@ -14,7 +14,6 @@ use super::races::Access;
 use super::sessions::Record;
 use super::store::Row;
 use super::writes::Write;
-use super::{Cx, Engine};
 use consistory_kernel::trace;
 
 /// The progress of an `INSERT` with its current row.
@@ -31,69 +30,58 @@ pub(super) enum Stage {
     Conflict { row: Row, existing: Key },
 }
 
-impl Database {
-    pub(super) fn insert(
-        &mut self,
-        cx: &mut Cx<'_>,
-        execution: &mut Execution,
-        new_rows: &NewRows,
-    ) -> Result<(), Stop> {
+impl Executor<'_, '_> {
+    pub(super) fn insert(&mut self, new_rows: &NewRows) -> Result<(), Stop> {
         // A row passes through at most three stages for each index in which it has a duplicate. More are possible only
         // if a mutant has left an entry whose row is gone.
-        let stages_max = 3 * (execution.prepared.table.indexes.len() + 2) * new_rows.rows.len();
+        let stages_max = 3 * (self.prepared.table.indexes.len() + 2) * new_rows.rows.len();
         for _ in 0..=stages_max {
             // Resolving a conflict may have queued an update or a deletion of the existing row. Finish those writes
             // first. The new row's own writes can hit a duplicate, so the arm for `Stage::Writing` handles them.
-            if !matches!(execution.stage, Stage::Writing { .. }) {
-                self.finish_writes(cx, execution)?;
+            if !matches!(self.execution.stage, Stage::Writing { .. }) {
+                self.finish_writes()?;
             }
-            execution.stage = match execution.stage.clone() {
+            self.execution.stage = match self.execution.stage.clone() {
                 Stage::Next => {
-                    let Some(values) = new_rows.rows.get(execution.inserted) else { return Ok(()) };
-                    execution.inserted += 1;
-                    self.new_row(cx, execution, new_rows, values)?.map_or(Stage::Next, Stage::Proposed)
+                    let Some(values) = new_rows.rows.get(self.execution.inserted) else { return Ok(()) };
+                    self.execution.inserted += 1;
+                    self.new_row(new_rows, values)?.map_or(Stage::Next, Stage::Proposed)
                 }
-                Stage::Proposed(row) => self.propose(cx, execution, new_rows, row)?,
-                Stage::Writing { key, row, first_write } => match self.finish_writes(cx, execution) {
+                Stage::Proposed(row) => self.propose(new_rows, row)?,
+                Stage::Writing { key, row, first_write } => match self.finish_writes() {
                     Ok(()) => {
-                        self.skip_past_id(cx, &execution.prepared.table, id_of(&execution.prepared.table, &row));
-                        Self::discard_used_ids(execution, &row);
-                        execution.rows.push((key, row));
-                        execution.affected += 1;
+                        self.skip_past_id(self.id_of(&row));
+                        self.discard_used_ids(&row);
+                        self.execution.rows.push((key, row));
+                        self.execution.affected += 1;
                         Stage::Next
                     }
-                    Err(Stop::Duplicate { existing, .. }) if resolves(execution, new_rows, &existing) => {
+                    Err(Stop::Duplicate { existing, .. }) if self.resolves(new_rows, &existing) => {
                         // Take back the parts of the new row that have been written.
-                        execution.writes.clear();
-                        execution.changes.retain(|change| change.new.number < first_write);
-                        self.undo_from(cx, execution.txn, first_write);
+                        self.execution.writes.clear();
+                        self.execution.changes.retain(|change| change.new.number < first_write);
+                        self.database.undo_from(self.cx, self.txn, first_write);
                         Stage::Conflict { row, existing }
                     }
                     Err(stop) => return Err(stop),
                 },
-                Stage::Conflict { row, existing } => self.resolve(cx, execution, new_rows, row, &existing)?,
+                Stage::Conflict { row, existing } => self.resolve(new_rows, row, &existing)?,
             };
         }
-        cx.halt("isolation.halted");
+        self.cx.halt("isolation.halted");
         Err(Error::refused("INSERT").into())
     }
 
     /// Computes a row from the expressions that the statement gives for its columns. Returns `None` if `INSERT IGNORE`
     /// skips the row.
-    fn new_row(
-        &mut self,
-        cx: &mut Cx<'_>,
-        execution: &mut Execution,
-        new_rows: &NewRows,
-        given: &[Option<Expression>],
-    ) -> Result<Option<Row>, Error> {
-        let table = execution.prepared.table.clone();
+    fn new_row(&mut self, new_rows: &NewRows, given: &[Option<Expression>]) -> Result<Option<Row>, Error> {
+        let table = &self.prepared.table;
         let is_ignoring = new_rows.resolution == Resolution::Ignore;
         // A real `INSERT IGNORE` would store the nearest value that fits the column, which is not simulated.
         let refuse_if_ignoring =
             |error| if is_ignoring { Error::refused("INSERT IGNORE of a value that does not fit") } else { error };
         // Error messages say which of the statement's rows has failed.
-        let row_number = execution.inserted;
+        let row_number = self.execution.inserted;
         let convert = |column: usize, value: &Value| table.store(column, value, row_number);
         let mut values = Vec::new();
         for (column, value) in given.iter().enumerate() {
@@ -101,11 +89,11 @@ impl Database {
             // Convert the value to the column's type.
             values.push(convert(column, &value).map_err(refuse_if_ignoring)?);
         }
-        let is_mysql = cx.config().engine == Engine::MySql;
+        let is_mysql = self.cx.config().engine == Engine::MySql;
         // An id is generated if the row gives none. `MySQL` also generates an id in place of `NULL` or 0.
         let asks_for_id = |value: &Value| is_mysql && (value.is_null() || *value == Value::Integer(0));
-        execution.has_generated_id = false;
-        if let Some(column) = generated_column(&table)
+        self.execution.has_generated_id = false;
+        if let Some(column) = generated_column(table)
             && (given[column].is_none() || asks_for_id(&values[column]))
         {
             // `PostgreSQL` always uses up an id. `MySQL` first tests the constraints with 0 as the id, and uses up no
@@ -113,9 +101,9 @@ impl Database {
             values[column] = Value::Integer(0);
             let is_rejected_early = is_mysql && table.checked_row(values.clone()).is_err();
             if !is_rejected_early {
-                let id = Value::Integer(self.next_id(cx, execution, new_rows.rows.len()));
+                let id = Value::Integer(self.next_id(new_rows.rows.len()));
                 values[column] = convert(column, &id)?;
-                execution.has_generated_id = true;
+                self.execution.has_generated_id = true;
             }
         }
         match table.checked_row(values) {
@@ -130,130 +118,118 @@ impl Database {
     /// `PostgreSQL` reserves a new id for each row. `MySQL` reserves ids for all the statement's remaining rows at
     /// once.
     /// `row_count` is the total number of the statement's rows.
-    fn next_id(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, row_count: usize) -> i64 {
-        let table = execution.prepared.table.clone();
-        if cx.config().engine == Engine::Postgres || execution.ids.is_empty() {
+    fn next_id(&mut self, row_count: usize) -> i64 {
+        if self.cx.config().engine == Engine::Postgres || self.execution.ids.is_empty() {
             // `ids` is `0..0` until the statement has reserved ids.
-            let is_first_reservation = execution.ids.end == 0;
-            let count = match cx.config().engine {
+            let is_first_reservation = self.execution.ids.end == 0;
+            let count = match self.cx.config().engine {
                 Engine::MySql if is_first_reservation => row_count,
                 // Reserve ids for the current row and all later rows. `inserted` already counts the current row.
-                Engine::MySql => row_count + 1 - execution.inserted,
+                Engine::MySql => row_count + 1 - self.execution.inserted,
                 Engine::Postgres => 1,
             };
             // The counter is treated as a key beyond the table's rows.
-            self.note_key(execution.txn, &Range::all(table.key().id).end, Access::Write);
-            let first = self.first_free_id(&table);
-            execution.ids = first..first.saturating_add(i64::try_from(count).unwrap_or(1));
-            self.set_first_free_id(cx, &table, execution.ids.end);
+            self.database.note_key(self.txn, &Range::all(self.prepared.table.key().id).end, Access::Write);
+            let first = self.first_free_id();
+            self.execution.ids = first..first.saturating_add(i64::try_from(count).unwrap_or(1));
+            self.set_first_free_id(self.execution.ids.end);
         }
-        execution.ids.start
+        self.execution.ids.start
     }
 
     /// Discards the reserved ids up to and including the id of an inserted row.
-    fn discard_used_ids(execution: &mut Execution, row: &Row) {
-        let used_id = id_of(&execution.prepared.table, row).unwrap_or(0);
-        execution.ids.start = execution.ids.start.max(used_id.saturating_add(1));
+    fn discard_used_ids(&mut self, row: &Row) {
+        let used_id = self.id_of(row).unwrap_or(0);
+        self.execution.ids.start = self.execution.ids.start.max(used_id.saturating_add(1));
     }
 
     /// Advances `MySQL`'s id counter past the new id of an updated row.
-    pub(super) fn advance_id_counter(&mut self, cx: &mut Cx<'_>, table: &Table, old: &Row, new: &Row) {
-        let id = id_of(table, new);
-        if id != id_of(table, old) {
-            self.skip_past_id(cx, table, id);
+    pub(super) fn advance_id_counter(&mut self, old: &Row, new: &Row) {
+        let id = self.id_of(new);
+        if id != self.id_of(old) {
+            self.skip_past_id(id);
         }
     }
 
     /// In `MySQL`, makes all ids that are generated later greater than `id`.
-    fn skip_past_id(&mut self, cx: &mut Cx<'_>, table: &Table, id: Option<i64>) {
+    fn skip_past_id(&mut self, id: Option<i64>) {
         if let Some(id) = id
-            && cx.config().engine == Engine::MySql
-            && id >= self.first_free_id(table)
+            && self.cx.config().engine == Engine::MySql
+            && id >= self.first_free_id()
         {
-            self.set_first_free_id(cx, table, id.saturating_add(1));
+            self.set_first_free_id(id.saturating_add(1));
         }
     }
 
-    pub(super) fn first_free_id(&self, table: &Table) -> i64 {
-        self.ids.get(&table.key().id.table).copied().unwrap_or(table.definition.first_id)
+    fn first_free_id(&self) -> i64 {
+        let table = &self.prepared.table;
+        self.database.ids.get(&table.key().id.table).copied().unwrap_or(table.definition.first_id)
     }
 
-    fn set_first_free_id(&mut self, cx: &mut Cx<'_>, table: &Table, id: i64) {
-        self.ids.insert(table.key().id.table, id);
-        cx.persist(Record::Ids(table.key().id.table, id));
+    fn set_first_free_id(&mut self, id: i64) {
+        let table = self.prepared.table.key().id.table;
+        self.database.ids.insert(table, id);
+        self.cx.persist(Record::Ids(table, id));
     }
 
     /// Starts to write a row, or returns `Stage::Conflict`. Only `PostgreSQL` looks for a duplicate in the arbiters
     /// before it writes.
-    fn propose(
-        &mut self,
-        cx: &mut Cx<'_>,
-        execution: &mut Execution,
-        new_rows: &NewRows,
-        row: Row,
-    ) -> Result<Stage, Stop> {
-        let table = execution.prepared.table.clone();
+    fn propose(&mut self, new_rows: &NewRows, row: Row) -> Result<Stage, Stop> {
+        let table = &self.prepared.table;
         // The row's key consists of its values in the key columns. A table without key columns numbers its rows.
-        let key = if table.key().columns.is_empty() { self.next_row_number(&table) } else { table.key().prefix(&row) };
-        if cx.config().engine == Engine::Postgres {
-            trace!(cx, "pg-insert", key.fact());
+        let key = if table.key().columns.is_empty() { self.next_row_number() } else { table.key().prefix(&row) };
+        if self.cx.config().engine == Engine::Postgres {
+            trace!(self.cx, "pg-insert", key.fact());
             for index in new_rows.arbiters.iter() {
                 let entry = table.indexes[*index].entry(&key, &row);
-                if let Some(existing) = self.find_duplicate(execution, &entry)? {
-                    trace!(cx, "pg-exists");
+                if let Some(existing) = self.find_duplicate(&entry)? {
+                    trace!(self.cx, "pg-exists");
                     return Ok(Stage::Conflict { row, existing });
                 }
             }
-            self.check_table_write(cx, execution.txn, &key)?;
+            self.check_table_write(&key)?;
         } else {
-            trace!(cx, "my-insert", key.fact());
+            trace!(self.cx, "my-insert", key.fact());
         }
         for index in &table.indexes {
             // An entry of a secondary index has no content besides its key.
             let content = if index.id.is_primary() { row.clone() } else { Row::default() };
-            execution.writes.push_back(Write::Insert(index.entry(&key, &row), content));
+            self.execution.writes.push_back(Write::Insert(index.entry(&key, &row), content));
         }
-        Ok(Stage::Writing { key, row, first_write: self.store.writes + 1 })
+        Ok(Stage::Writing { key, row, first_write: self.database.store.writes + 1 })
     }
 
     /// Returns the next row number, which serves as the key in a table without key columns. The number is used up at
     /// once, so no other row can take it while the insertion waits for a lock.
-    fn next_row_number(&mut self, table: &Table) -> Key {
-        let id = table.key().id;
-        let greatest_stored = self.store.keys(&Range::all(id)).next_back().and_then(Key::integer);
-        let last = self.row_numbers.entry(id.table).or_insert(greatest_stored.unwrap_or(0));
+    fn next_row_number(&mut self) -> Key {
+        let id = self.prepared.table.key().id;
+        let greatest_stored = self.database.store.keys(&Range::all(id)).next_back().and_then(Key::integer);
+        let last = self.database.row_numbers.entry(id.table).or_insert(greatest_stored.unwrap_or(0));
         *last += 1;
         Key::new(id, [Value::Integer(*last)])
     }
 
     /// Resolves the conflict of a new row with an `existing` index entry: skips the new row, or updates or replaces the
     /// existing row.
-    fn resolve(
-        &mut self,
-        cx: &mut Cx<'_>,
-        execution: &mut Execution,
-        new_rows: &NewRows,
-        row: Row,
-        existing: &Key,
-    ) -> Result<Stage, Stop> {
-        let table = execution.prepared.table.clone();
+    fn resolve(&mut self, new_rows: &NewRows, row: Row, existing: &Key) -> Result<Stage, Stop> {
+        let table = &self.prepared.table;
         let key = table.row_key(existing);
         let writes_existing_row = matches!(new_rows.resolution, Resolution::Update { .. } | Resolution::Replace);
-        let is_mysql = cx.config().engine == Engine::MySql;
+        let is_mysql = self.cx.config().engine == Engine::MySql;
         if is_mysql && writes_existing_row {
-            self.lock_duplicate_row(cx, execution.txn, &key)?;
+            self.lock_duplicate_row(&key)?;
         } else if is_mysql {
             // The entry is a duplicate even if its row is deleted, and the deletion waits for the entry's lock.
             return Ok(Stage::Next);
         } else {
             // `accept_duplicate` may have to wait for a lock. After such a wait, `PostgreSQL` tries to insert the row
             // again, so the statement must resume at the stage `Proposed`.
-            execution.stage = Stage::Proposed(row.clone());
-            self.accept_duplicate(cx, execution, &key, writes_existing_row)?;
+            self.execution.stage = Stage::Proposed(row.clone());
+            self.accept_duplicate(&key, writes_existing_row)?;
         }
-        let old = self.store.latest(&key).and_then(|version| version.row.clone());
+        let old = self.database.store.latest(&key).and_then(|version| version.row.clone());
         // The duplicate may have disappeared during a wait.
-        let Some(old) = old.filter(|_| self.store.is_live(existing)) else { return Ok(Stage::Proposed(row)) };
+        let Some(old) = old.filter(|_| self.database.store.is_live(existing)) else { return Ok(Stage::Proposed(row)) };
         let updated = match &new_rows.resolution {
             Resolution::Update { assignments, condition } => {
                 // The statement's expressions see the existing row's columns, followed by the proposed row's columns.
@@ -263,47 +239,48 @@ impl Database {
                 {
                     return Ok(Stage::Next);
                 }
-                self.apply_assignments(cx, execution, assignments, &values)?
+                self.apply_assignments(assignments, &values)?
             }
             // The new row may have further duplicates in later unique indexes. So `REPLACE` deletes the existing row,
             // and tries the insertion again.
             Resolution::Replace if new_rows.arbiters.last() != Some(&existing.index.position) => {
-                self.delete(cx, execution, &key, &old)?;
-                execution.affected += 1;
+                self.delete(&key, &old)?;
+                self.execution.affected += 1;
                 return Ok(Stage::Proposed(row));
             }
             // A duplicate in the last unique index is overwritten with the new row.
             Resolution::Replace => {
-                Self::discard_used_ids(execution, &row);
+                self.discard_used_ids(&row);
                 row
             }
             // The other resolutions skip the new row.
             _ => return Ok(Stage::Next),
         };
-        let is_changed = self.update(cx, execution, &key, &old, updated)?;
+        let is_changed = self.update(&key, &old, updated)?;
         // A real `MySQL` server counts a changed row as two affected rows, which is modelled only with the setting
         // `server_details`. A `REPLACE` that changes nothing counts as one row.
         if is_changed {
-            execution.affected += if cx.config().has_innodb_details() { 2 } else { 1 };
+            self.execution.affected += if self.cx.config().has_innodb_details() { 2 } else { 1 };
         } else if new_rows.resolution == Resolution::Replace {
-            execution.affected += 1;
+            self.execution.affected += 1;
         }
         Ok(Stage::Next)
     }
-}
 
-/// Returns whether a statement resolves a conflict with an `existing` entry. `REPLACE` fails if its generated id exists.
-fn resolves(execution: &Execution, new_rows: &NewRows, existing: &Key) -> bool {
-    let table = &execution.prepared.table;
-    let is_id_index = table.indexes[existing.index.position].columns.first().copied() == generated_column(table);
-    let replaces_id = new_rows.resolution == Resolution::Replace && execution.has_generated_id && is_id_index;
-    new_rows.arbiters.contains(&existing.index.position) && !replaces_id
+    /// Returns whether a statement resolves a conflict with an `existing` entry. `REPLACE` fails if its generated id
+    /// exists.
+    fn resolves(&self, new_rows: &NewRows, existing: &Key) -> bool {
+        let table = &self.prepared.table;
+        let is_id_index = table.indexes[existing.index.position].columns.first().copied() == generated_column(table);
+        let replaces_id = new_rows.resolution == Resolution::Replace && self.execution.has_generated_id && is_id_index;
+        new_rows.arbiters.contains(&existing.index.position) && !replaces_id
+    }
+
+    fn id_of(&self, row: &Row) -> Option<i64> {
+        row[generated_column(&self.prepared.table)?].integer()
+    }
 }
 
 fn generated_column(table: &Table) -> Option<usize> {
     table.columns().iter().position(|column| column.generation.is_some())
-}
-
-fn id_of(table: &Table, row: &Row) -> Option<i64> {
-    row[generated_column(table)?].integer()
 }

@@ -10,7 +10,9 @@
 
 use super::caveats::Caveat;
 use super::database::{Database, Event};
+use super::dependencies::{Dependency, Edge};
 use super::error::Error;
+use super::execution::Executor;
 use super::key::{Key, Range};
 use super::prepare::Prepared;
 use super::store::{Snapshot, Version};
@@ -30,6 +32,10 @@ struct Out {
     commit: u32,
     key: Key,
     writer: TxnId,
+}
+
+pub(super) fn conflict(reader: TxnId, key: Key, writer: TxnId) -> Edge {
+    Edge { from: reader, to: writer, dependency: Dependency::ReadWrite, key }
 }
 
 /// The state of a serializable transaction, which is a member of [`Conflicts`]. The state is kept after the commit for
@@ -138,7 +144,7 @@ impl Conflicts {
 
     /// Records a conflict from `pivot`, which is still running, to a writer that has committed. Returns the dangerous
     /// structure that this conflict completes, if there is one.
-    fn add_out(&mut self, pivot: TxnId, out: Out) -> Option<Event> {
+    fn add_out(&mut self, pivot: TxnId, out: Out) -> Option<[Edge; 2]> {
         let first_out = &mut self.member(pivot).first_out;
         if first_out.as_ref().is_none_or(|first| out <= *first) {
             *first_out = Some(out.clone());
@@ -146,105 +152,127 @@ impl Conflicts {
         // Look for the structure's `in`: a transaction that has a conflict to the pivot.
         let mut candidates = self.0.iter().filter(|(_, member)| member.can_start_structure(&out));
         let (reader, key) = candidates.find_map(|(txn, member)| Some((*txn, member.writers.get(&pivot)?.clone())))?;
-        // Each of the two conflicts is given as reader, key and writer.
-        Some(Event::Dangerous([(reader, key, pivot), (pivot, out.key, out.writer)]))
+        Some([conflict(reader, key, pivot), conflict(pivot, out.key, out.writer)])
     }
 }
 
-impl Database {
+impl Executor<'_, '_> {
     /// Records the read of a row. `read` is the version that the transaction has seen, and `writers` wrote the later
     /// versions that it has missed.
-    pub(super) fn check_read(
-        &mut self,
-        cx: &mut Cx<'_>,
-        txn: TxnId,
-        key: &Key,
-        read: Option<&Version>,
-        writers: &[TxnId],
-    ) -> Result<(), Error> {
-        let Some(member) = self.conflicts.member_unless_doomed(cx, txn)? else { return Ok(()) };
-        trace!(cx, "ssi-read", key.fact());
+    pub(super) fn check_read(&mut self, key: &Key, read: Option<&Version>, writers: &[TxnId]) -> Result<(), Error> {
+        let Some(member) = self.database.conflicts.member_unless_doomed(self.cx, self.txn)? else { return Ok(()) };
+        trace!(self.cx, "ssi-read", key.fact());
         let table = key.index.table;
         let versions = member.versions.entry(table).or_default();
         if let Some(read) = read
-            && read.writer != txn
+            && read.writer != self.txn
             && read.row.is_some()
         {
             versions.insert(read.number);
         }
-        if cx.config().server_details && versions.len() > ROW_LOCKS_MAX {
+        if self.cx.config().server_details && versions.len() > ROW_LOCKS_MAX {
             member.pages.insert(table);
         }
-        writers.iter().try_for_each(|writer| self.add_conflict(cx, txn, (txn, key.clone(), *writer)))
+        writers.iter().try_for_each(|writer| self.add_conflict(self.txn, key, *writer))
     }
 
     /// Records a write that replaces or deletes a version.
-    pub(super) fn check_replacement(
-        &mut self,
-        cx: &mut Cx<'_>,
-        txn: TxnId,
-        key: &Key,
-        old: &Version,
-    ) -> Result<(), Error> {
+    pub(super) fn check_replacement(&mut self, key: &Key, old: &Version) -> Result<(), Error> {
         let table = key.index.table;
         // The transaction now holds a row lock, so a real server drops the transaction's predicate lock on the version.
-        let read_versions = self.conflicts.0.get_mut(&txn).and_then(|member| member.versions.get_mut(&table));
+        let read_versions =
+            self.database.conflicts.0.get_mut(&self.txn).and_then(|member| member.versions.get_mut(&table));
         if let Some(versions) = read_versions
-            && cx.config().server_details
+            && self.cx.config().server_details
         {
             versions.remove(&old.number);
         }
-        self.check_write(cx, txn, key, None, &|reader| {
+        self.check_write(key, None, &|reader| {
             let has_version = reader.versions.get(&table).is_some_and(|versions| versions.contains(&old.number));
             has_version || reader.pages.contains(&table) || reader.tables.contains(&table)
         })
     }
 
     /// Records the insertion of a key into an index.
-    pub(super) fn check_insertion(&mut self, cx: &mut Cx<'_>, txn: TxnId, entry: &Key) -> Result<(), Error> {
-        let key = self.catalog.table_of(entry).row_key(entry);
-        self.check_write(cx, txn, &key, Some(entry.index.position), &|reader| {
+    pub(super) fn check_insertion(&mut self, entry: &Key) -> Result<(), Error> {
+        let key = self.database.catalog.table_of(entry).row_key(entry);
+        self.check_write(&key, Some(entry.index.position), &|reader| {
             reader.ranges.iter().any(|range| range.contains(entry))
         })
     }
 
     /// Records that a table gets a new row, which happens before its indexes are checked.
-    pub(super) fn check_table_write(&mut self, cx: &mut Cx<'_>, txn: TxnId, key: &Key) -> Result<(), Error> {
-        if !cx.config().server_details {
+    pub(super) fn check_table_write(&mut self, key: &Key) -> Result<(), Error> {
+        if !self.cx.config().server_details {
             return Ok(());
         }
-        self.check_write(cx, txn, key, None, &|reader| reader.tables.contains(&key.index.table))
+        self.check_write(key, None, &|reader| reader.tables.contains(&key.index.table))
     }
 
     /// Records a write, and adds a conflict from each concurrent transaction that has read the written data. `has_read`
     /// decides that from a transaction's predicate locks. `index` is the position of the written index, or `None` for the table.
     fn check_write(
         &mut self,
-        cx: &mut Cx<'_>,
-        txn: TxnId,
         key: &Key,
         index: Option<usize>,
         has_read: &dyn Fn(&Member) -> bool,
     ) -> Result<(), Error> {
-        let Some(member) = self.conflicts.member_unless_doomed(cx, txn)? else { return Ok(()) };
-        trace!(cx, "ssi-write", key.fact());
+        let Some(member) = self.database.conflicts.member_unless_doomed(self.cx, self.txn)? else { return Ok(()) };
+        trace!(self.cx, "ssi-write", key.fact());
         member.has_written = true;
         let snapshot = member.snapshot;
         let concurrent =
-            self.conflicts.0.iter().filter(|(_, other)| other.commit.is_none_or(|commit| commit > snapshot));
+            self.database.conflicts.0.iter().filter(|(_, other)| other.commit.is_none_or(|commit| commit > snapshot));
         let mut readers: Vec<_> = concurrent.filter(|(_, other)| has_read(other)).map(|(reader, _)| *reader).collect();
-        if cx.config().server_details {
+        if self.cx.config().server_details {
             // The server finds predicate locks in the order in which they were taken, but those on a whole table last.
             let table = key.index.table;
             sort::by_key(&mut readers, |reader| {
-                let searched_at = &self.conflicts.0[reader].searched_at;
+                let searched_at = &self.database.conflicts.0[reader].searched_at;
                 let searches = searched_at.iter().filter(|((searched, _), _)| *searched == table);
                 (searched_at.get(&(table, index)), searches.map(|(_, statement)| statement).min())
             });
         }
-        readers.into_iter().try_for_each(|reader| self.add_conflict(cx, txn, (reader, key.clone(), txn)))
+        readers.into_iter().try_for_each(|reader| self.add_conflict(reader, key, self.txn))
     }
 
+    /// Adds a conflict, and dooms a transaction if that completes a dangerous structure. The call fails if it dooms the
+    /// statement's own transaction.
+    fn add_conflict(&mut self, reader: TxnId, key: &Key, writer: TxnId) -> Result<(), Error> {
+        let state_unless_doomed = |txn| self.database.conflicts.0.get(&txn).filter(|member| !member.is_doomed);
+        let Some(reader_state) = state_unless_doomed(reader) else { return Ok(()) };
+        let Some(writer_state) = state_unless_doomed(writer) else { return Ok(()) };
+        if reader == writer || reader_state.writers.contains_key(&writer) {
+            return Ok(());
+        }
+        trace!(self.cx, "ssi-conflict", reader, writer);
+        let facts = [("reader", Fact::count(reader)), ("writer", Fact::count(writer)), ("key", key.fact())];
+        self.cx.note("isolation.conflicts", &facts);
+        let writer_commit = writer_state.commit;
+        let conflict_from_writer = writer_state.first_out.clone().filter(|out| reader_state.can_start_structure(out));
+        self.database.conflicts.member(reader).writers.insert(writer, key.clone());
+        self.database.conflicts.member(writer).readers.push(reader);
+        if self.database.note_running(self.txn) {
+            // Which transaction fails depends on the order of the conflicts and the commits.
+            self.database.note_race(Caveat::Timing);
+        }
+        // The new conflict can complete a structure in two ways:
+        // - `reader → writer → out`, where the writer is the pivot;
+        // - `in → reader → writer`, where the reader is the pivot and the writer has committed.
+        let structure = match (conflict_from_writer, writer_commit) {
+            (Some(out), _) => Some([conflict(reader, key.clone(), writer), conflict(writer, out.key, out.writer)]),
+            (None, Some(commit)) => self.database.conflicts.add_out(reader, Out { commit, key: key.clone(), writer }),
+            (None, None) => None,
+        };
+        let Some(structure) = structure else { return Ok(()) };
+        // A writer that has committed can no longer abort.
+        let victim = if writer_commit.is_none() { writer } else { reader };
+        self.database.doom(self.cx, victim, structure);
+        if victim == self.txn { Err(Error::Dependencies) } else { Ok(()) }
+    }
+}
+
+impl Database {
     /// Records the commit that is about to happen. If the committing transaction thereby becomes the `out` of a
     /// dangerous structure, this dooms the structure's pivot.
     pub(super) fn check_commit(&mut self, cx: &mut Cx<'_>, txn: TxnId) -> Result<(), Error> {
@@ -281,51 +309,11 @@ impl Database {
         Ok(())
     }
 
-    /// Adds a conflict, given as reader, key and writer, and dooms a transaction if that completes a dangerous
-    /// structure. `current` is the transaction whose statement has found the conflict. The call fails if it dooms
-    /// `current`.
-    fn add_conflict(&mut self, cx: &mut Cx<'_>, current: TxnId, conflict: (TxnId, Key, TxnId)) -> Result<(), Error> {
-        let (reader, key, writer) = conflict.clone();
-        let state_unless_doomed = |txn| self.conflicts.0.get(&txn).filter(|member| !member.is_doomed);
-        let Some(reader_state) = state_unless_doomed(reader) else { return Ok(()) };
-        let Some(writer_state) = state_unless_doomed(writer) else { return Ok(()) };
-        if reader == writer || reader_state.writers.contains_key(&writer) {
-            return Ok(());
-        }
-        trace!(cx, "ssi-conflict", reader, writer);
-        let facts = [("reader", Fact::count(reader)), ("writer", Fact::count(writer)), ("key", key.fact())];
-        cx.note("isolation.conflicts", &facts);
-        let writer_commit = writer_state.commit;
-        let conflict_from_writer = writer_state.first_out.clone().filter(|out| reader_state.can_start_structure(out));
-        self.conflicts.member(reader).writers.insert(writer, key.clone());
-        self.conflicts.member(writer).readers.push(reader);
-        if self.note_running(current) {
-            // Which transaction fails depends on the order of the conflicts and the commits.
-            self.note_race(Caveat::Timing);
-        }
-        // The new conflict can complete a structure in two ways:
-        // - `reader → writer → out`, where the writer is the pivot;
-        // - `in → reader → writer`, where the reader is the pivot and the writer has committed.
-        let writer_as_pivot =
-            conflict_from_writer.map(|out| Event::Dangerous([conflict, (writer, out.key, out.writer)]));
-        let structure = match (writer_as_pivot, writer_commit) {
-            (None, Some(commit)) => self.conflicts.add_out(reader, Out { commit, key, writer }),
-            (structure, _) => structure,
-        };
-        let Some(structure) = structure else { return Ok(()) };
-        // A writer that has committed can no longer abort.
-        let victim = if writer_commit.is_none() { writer } else { reader };
-        self.doom(cx, victim, structure);
-        if victim == current { Err(Error::Dependencies) } else { Ok(()) }
-    }
-
-    fn doom(&mut self, cx: &mut Cx<'_>, victim: TxnId, structure: Event) {
+    fn doom(&mut self, cx: &mut Cx<'_>, victim: TxnId, structure: [Edge; 2]) {
         trace!(cx, "ssi-dangerous", victim);
         self.conflicts.member(victim).is_doomed = true;
-        if let Event::Dangerous(conflicts) = &structure {
-            because(cx, || self.explain_doom(victim, conflicts));
-        }
-        self.events.0.push(structure);
+        because(cx, || self.explain_doom(victim, &structure));
+        self.events.0.push(Event::Dangerous(structure));
         cx.note("isolation.dooms", &[("txn", Fact::count(victim))]);
     }
 }

@@ -209,11 +209,7 @@ impl Terminals {
                     self.contention = Some((self.statements, contention.clone()));
                 }
             }
-            Event::Dangerous(ref conflicts) => {
-                let edge =
-                    |(reader, key, writer)| Edge { from: reader, to: writer, dependency: Dependency::ReadWrite, key };
-                self.edges = Vec::from(conflicts.clone().map(edge));
-            }
+            Event::Dangerous(ref conflicts) => self.edges = conflicts.to_vec(),
             Event::Committed(txn) => self.end(txn, Status::Committed),
             Event::Aborted(txn, ref error) => self.end(txn, Status::Aborted(error.clone())),
             Event::Executed(ref execution) => {

@@ -18,6 +18,7 @@ use crate::isolation::locks::Locks;
 use crate::isolation::prepare::Action;
 use crate::isolation::results::ResultRow;
 use crate::isolation::short::portable_sql;
+use crate::isolation::ssi::conflict;
 use crate::isolation::store::Row;
 use crate::isolation::terminals::{Finding, Line, StatementOutcome, Status, Terminals};
 use crate::isolation::why::txn_text;
@@ -280,10 +281,9 @@ fn current_edges(world: &World<Isolation>) -> Vec<Edge> {
         edges.extend(blocker.map(|to| Edge { from: request.owner, to, dependency: Dependency::Waits, key }));
     }
     if edges.is_empty() {
-        let dependency = Dependency::ReadWrite;
         for (&from, reader) in conflicts.0.iter() {
             // `writers` has the transactions whose writes the reader has missed, each with the key.
-            edges.extend(reader.writers.iter().map(|(&to, key)| Edge { from, to, dependency, key: key.clone() }));
+            edges.extend(reader.writers.iter().map(|(&to, key)| conflict(from, key.clone(), to)));
         }
     }
     edges

@@ -19,7 +19,7 @@ pub(super) use queue::Wait;
 
 use super::caveats::Caveat;
 use super::database::Database;
-use super::execution::{Execution, Found, Stop};
+use super::execution::{Executor, Found, Stop};
 use super::key::{IndexId, Key, Range};
 use super::language::{Mode, Value};
 use super::locks::{Form, Group, Kind, Lock, Resource};
@@ -48,28 +48,72 @@ impl Request<'_> {
     }
 }
 
-impl Database {
-    pub(super) fn execute_innodb(&mut self, cx: &mut Cx<'_>, execution: &mut Execution) -> Result<(), Stop> {
-        let prepared = execution.prepared.clone();
+impl Executor<'_, '_> {
+    pub(super) fn execute_innodb(&mut self) -> Result<(), Stop> {
+        let prepared = self.prepared;
         if let Action::Insert(new) = &prepared.action {
-            return self.insert(cx, execution, new);
+            return self.insert(new);
         }
-        trace!(cx, "my-scan");
-        let limit_allows_no_rows = execution.reaches_limit(0);
+        trace!(self.cx, "my-scan");
+        let limit_allows_no_rows = self.execution.reaches_limit(0);
         if prepared.plan.ranges.is_empty() || limit_allows_no_rows {
             // The optimizer already knows that no row matches, so `InnoDB` does not even take a snapshot.
             return Ok(());
         }
-        let locks_reads = self.locks_reads(execution.txn) && !cx.has_mutant(Mutant::NoSharedLocks);
-        trace!(cx, "my-is-plain");
+        let locks_reads = self.database.locks_reads(self.txn) && !self.cx.has_mutant(Mutant::NoSharedLocks);
+        trace!(self.cx, "my-is-plain");
         let plain_read_mode = locks_reads.then_some(Mode::Shared);
         if let Some(mode) = prepared.action.mode().or(plain_read_mode) {
-            return self.locking_scan(cx, execution, mode);
+            return self.locking_scan(mode);
         }
-        trace!(cx, "my-consistent-read");
-        self.consistent_read(cx, execution)
+        trace!(self.cx, "my-consistent-read");
+        self.consistent_read()
     }
 
+    /// Reads from the transaction's snapshot, without locks.
+    fn consistent_read(&mut self) -> Result<(), Stop> {
+        let view = self.database.snapshot(self.cx, self.txn);
+        let prepared = self.prepared;
+        let index = prepared.index();
+        let mut entries = Vec::new();
+        for key in prepared.filter.ranges.iter().flat_map(|range| self.database.store.keys(range)) {
+            let is_dirty_secondary_read = view.is_dirty && !index.id.is_primary();
+            let version = if is_dirty_secondary_read {
+                self.database.indexed_version(prepared, key)
+            } else {
+                self.database.store.visible(key, view)
+            };
+            let Some(version) = version else { continue };
+            self.execution.seen.insert(key.clone(), version.clone());
+            if let Some(row) = &version.row
+                && self.is_selected(Some(row))?
+            {
+                let found = Found { key: key.clone(), version: version.clone(), is_recorded: true };
+                entries.push((index.entry(key, row), found));
+            }
+        }
+        // Return the rows in the order of their entries in the scanned index.
+        entries
+            .sort_by(|(one, _), (other, _)| if prepared.plan.is_descending { other.cmp(one) } else { one.cmp(other) });
+        self.execution.found = entries.into_iter().map(|(_, found)| found).collect();
+        self.execution.sort_found();
+        self.apply_found()
+    }
+
+    /// Applies a statement to the rows that it has found, up to its limit.
+    fn apply_found(&mut self) -> Result<(), Stop> {
+        self.finish_writes()?;
+        while !self.execution.reaches_limit(self.execution.rows.len())
+            && let Some(Found { key, version, .. }) = self.execution.found.pop_front()
+        {
+            self.apply(&key, &version.row.unwrap_or_default())?;
+            self.finish_writes()?;
+        }
+        Ok(())
+    }
+}
+
+impl Database {
     /// Returns whether a transaction's plain reads take shared locks.
     pub(super) fn locks_reads(&self, txn: TxnId) -> bool {
         self.open[&txn].level == Level::Serializable && !self.open[&txn].is_autocommit
@@ -120,36 +164,6 @@ impl Database {
         }
     }
 
-    /// Reads from the transaction's snapshot, without locks.
-    fn consistent_read(&mut self, cx: &mut Cx<'_>, execution: &mut Execution) -> Result<(), Stop> {
-        let view = self.snapshot(cx, execution.txn);
-        let prepared = execution.prepared.clone();
-        let index = prepared.index();
-        let mut entries = Vec::new();
-        for key in prepared.filter.ranges.iter().flat_map(|range| self.store.keys(range)) {
-            let is_dirty_secondary_read = view.is_dirty && !index.id.is_primary();
-            let version = if is_dirty_secondary_read {
-                self.indexed_version(&prepared, key)
-            } else {
-                self.store.visible(key, view)
-            };
-            let Some(version) = version else { continue };
-            execution.seen.insert(key.clone(), version.clone());
-            if let Some(row) = &version.row
-                && Self::is_selected(cx, execution, Some(row))?
-            {
-                let found = Found { key: key.clone(), version: version.clone(), is_recorded: true };
-                entries.push((index.entry(key, row), found));
-            }
-        }
-        // Return the rows in the order of their entries in the scanned index.
-        entries
-            .sort_by(|(one, _), (other, _)| if prepared.plan.is_descending { other.cmp(one) } else { one.cmp(other) });
-        execution.found = entries.into_iter().map(|(_, found)| found).collect();
-        execution.sort_found();
-        self.apply_found(cx, execution)
-    }
-
     /// Returns the version that a dirty read finds through a secondary index.
     ///
     /// A writer changes the row first and the index afterwards. If the writer waits for a lock in between, the index is
@@ -167,18 +181,6 @@ impl Database {
         }
         let is_deleted = latest.row.is_none();
         (is_deleted || has_entry(&latest)).then_some(latest)
-    }
-
-    /// Applies a statement to the rows that it has found, up to its limit.
-    fn apply_found(&mut self, cx: &mut Cx<'_>, execution: &mut Execution) -> Result<(), Stop> {
-        self.finish_writes(cx, execution)?;
-        while !execution.reaches_limit(execution.rows.len())
-            && let Some(Found { key, version, .. }) = execution.found.pop_front()
-        {
-            self.apply(cx, execution, &key, &version.row.unwrap_or_default())?;
-            self.finish_writes(cx, execution)?;
-        }
-        Ok(())
     }
 
     /// Records an intention lock on a table, unless the transaction already has an exclusive intention lock there.

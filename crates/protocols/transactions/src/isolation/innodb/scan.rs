@@ -6,10 +6,8 @@
 //! The primary index is the index that "holds rows". The markers `my-…` refer to lines of the pseudocode for `MySQL`.
 
 use super::Request;
-use crate::isolation::Cx;
 use crate::isolation::catalog::{Index, bits};
-use crate::isolation::database::Database;
-use crate::isolation::execution::{Cursor, Execution, Found, Stop};
+use crate::isolation::execution::{Cursor, Executor, Found, Stop};
 use crate::isolation::key::{Key, Range};
 use crate::isolation::language::{Expression, Mode, Order};
 use crate::isolation::locks::{Kind, Lock};
@@ -88,12 +86,12 @@ impl RangeScan<'_> {
     }
 }
 
-impl Database {
-    pub(super) fn locking_scan(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, mode: Mode) -> Result<(), Stop> {
-        let prepared = execution.prepared.clone();
+impl Executor<'_, '_> {
+    pub(super) fn locking_scan(&mut self, mode: Mode) -> Result<(), Stop> {
+        let prepared = self.prepared;
         let table = &prepared.table;
         let index = prepared.index();
-        self.lock_table(execution.txn, index.id, mode);
+        self.database.lock_table(self.txn, index.id, mode);
         let assigned: Vec<usize> = prepared.action.assignments().iter().map(|assignment| assignment.column).collect();
         let needs_sort = !prepared.plan.is_ordered;
         let indexed = table.order_of(index);
@@ -104,53 +102,54 @@ impl Database {
         let is_ordered_update = is_update && !prepared.order.is_empty();
         // A buffered statement first finds all its rows, and only then returns or changes them.
         let is_buffered = needs_sort || updates_scanned_index || is_ordered_update;
-        while !execution.cursor.has_ended {
+        while !self.execution.cursor.has_ended {
             if !is_buffered {
-                self.apply_found(cx, execution)?;
+                self.apply_found()?;
             }
-            let has_enough_rows =
-                prepared.plan.is_ordered && execution.reaches_limit(execution.rows.len() + execution.found.len());
-            if !has_enough_rows && let Some(range) = prepared.plan.ranges.get(execution.cursor.ranges_done) {
-                let is_repeatable = execution.is_repeatable();
-                self.advance(cx, execution, RangeScan { prepared: &prepared, index, range, mode, is_repeatable })?;
+            let has_enough_rows = prepared.plan.is_ordered
+                && self.execution.reaches_limit(self.execution.rows.len() + self.execution.found.len());
+            if !has_enough_rows && let Some(range) = prepared.plan.ranges.get(self.execution.cursor.ranges_done) {
+                let is_repeatable = self.execution.is_repeatable();
+                self.advance(RangeScan { prepared, index, range, mode, is_repeatable })?;
             } else {
-                execution.cursor.has_ended = true;
-                execution.sort_found();
+                self.execution.cursor.has_ended = true;
+                self.execution.sort_found();
             }
         }
-        self.apply_found(cx, execution)?;
-        self.see_unscanned_rows(execution);
+        self.apply_found()?;
+        self.see_unscanned_rows();
         Ok(())
     }
 
     /// A scan of a secondary index may never visit the rows that fail its condition. The property checks still count
     /// those rows as read, so this method adds them to the versions that the statement has seen.
-    fn see_unscanned_rows(&self, execution: &mut Execution) {
-        if execution.prepared.plan.index.is_primary() {
+    fn see_unscanned_rows(&mut self) {
+        if self.prepared.plan.index.is_primary() {
             return;
         }
-        let filter = &execution.prepared.filter;
-        for key in filter.ranges.iter().flat_map(|range| self.store.keys(range)) {
-            if let Some(version) = self.store.current(key, execution.txn)
+        let filter = &self.prepared.filter;
+        for key in filter.ranges.iter().flat_map(|range| self.database.store.keys(range)) {
+            if let Some(version) = self.database.store.current(key, self.txn)
                 && !filter.selects(version.row.as_ref())
             {
-                execution.seen.entry(key.clone()).or_insert(version.clone());
+                self.execution.seen.entry(key.clone()).or_insert(version.clone());
             }
         }
     }
 
     /// Visits the next key of the current range. If there is none, locks the end of the range and moves on to the next
     /// range.
-    fn advance(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, scan: RangeScan<'_>) -> Result<(), Stop> {
-        let Cursor { done: last_processed, waited_at, .. } = &execution.cursor;
+    fn advance(&mut self, scan: RangeScan<'_>) -> Result<(), Stop> {
+        let Cursor { done: last_processed, waited_at, .. } = &self.execution.cursor;
         // Narrow the range to what is left: the keys after the last processed key. After a wait, the scan resumes at
         // the key for which it has waited.
         let mut remaining = scan.range.clone();
         let next = if scan.is_descending() {
             // A descending scan starts by locking the gap above its range.
             if last_processed.is_none() && scan.is_repeatable {
-                let above = self.entry_from(&remaining.end);
-                self.lock_gap(cx, Request { owner: execution.txn, key: &above, kind: Kind::Gap, mode: scan.mode });
+                let above = self.database.entry_from(&remaining.end);
+                let request = Request { owner: self.txn, key: &above, kind: Kind::Gap, mode: scan.mode };
+                self.database.lock_gap(self.cx, request);
             }
             if let Some(last_processed) = last_processed {
                 remaining.end = remaining.end.min(last_processed.clone());
@@ -158,7 +157,7 @@ impl Database {
             if let Some(waited_at) = waited_at {
                 remaining.end = remaining.end.min(waited_at.after());
             }
-            self.store.keys(&remaining).next_back()
+            self.database.store.keys(&remaining).next_back()
         } else {
             if let Some(last_processed) = last_processed {
                 remaining.start = remaining.start.max(last_processed.after());
@@ -166,77 +165,72 @@ impl Database {
             if let Some(waited_at) = waited_at {
                 remaining.start = remaining.start.max(waited_at.clone());
             }
-            self.store.keys(&remaining).next()
+            self.database.store.keys(&remaining).next()
         };
         let next = next.cloned();
         if !scan.is_repeatable {
             // No gap lock records which insertions the scan could have met.
-            self.note_range(execution.txn, &remaining, Access::Read);
+            self.database.note_range(self.txn, &remaining, Access::Read);
         }
         if let Some(key) = next {
-            let result = self.visit_entry(cx, execution, scan, &key);
+            let result = self.visit_entry(scan, &key);
             if matches!(result, Err(Stop::Wait(_))) {
-                execution.cursor.waited_at = Some(key.clone());
+                self.execution.cursor.waited_at = Some(key.clone());
             }
             let has_search_ended = result?;
-            execution.cursor.done = Some(key);
+            self.execution.cursor.done = Some(key);
             if !has_search_ended {
                 return Ok(());
             }
         } else {
-            self.lock_range_end(cx, execution, scan)?;
+            self.lock_range_end(scan)?;
         }
-        execution.cursor = Cursor { ranges_done: execution.cursor.ranges_done + 1, ..Cursor::default() };
+        self.execution.cursor = Cursor { ranges_done: self.execution.cursor.ranges_done + 1, ..Cursor::default() };
         Ok(())
     }
 
     /// Locks an entry and its row, and adds the row to `execution.found` if it matches. Returns `true` if the scan is a
     /// unique search and has found its entry, so that the rest of the range can be skipped.
-    fn visit_entry(
-        &mut self,
-        cx: &mut Cx<'_>,
-        execution: &mut Execution,
-        scan: RangeScan<'_>,
-        entry: &Key,
-    ) -> Result<bool, Stop> {
+    fn visit_entry(&mut self, scan: RangeScan<'_>, entry: &Key) -> Result<bool, Stop> {
         let RangeScan { prepared, index, mode, is_repeatable, .. } = scan;
-        let owner = execution.txn;
+        let owner = self.txn;
         let key = prepared.table.row_key(entry);
         // Take the row's last version that is committed or was written by this transaction. If another transaction has
         // written a newer version, that transaction holds the row's lock.
-        let version = self.store.current(&key, owner).cloned();
+        let version = self.database.store.current(&key, owner).cloned();
         let row = version.as_ref().and_then(|version| version.row.clone());
         // Ignore the row if an update has moved the row to another entry of this index.
         let row = row.filter(|row| index.entry(&key, row) == *entry);
         // A primary entry is always current. A secondary entry is current only if it still leads to a row.
         let is_current_entry = row.is_some() || index.id.is_primary();
-        let is_match = Self::is_selected(cx, execution, row.as_ref())?;
-        let is_record = self.store.has_record(entry);
+        let is_match = self.is_selected(row.as_ref())?;
+        let is_record = self.database.store.has_record(entry);
         if is_record {
-            trace!(cx, "my-row", entry.fact());
-            trace!(cx, "my-version");
+            trace!(self.cx, "my-row", entry.fact());
+            trace!(self.cx, "my-version");
             // The gap before the entry needs no lock if no matching key can be inserted there. That is so if the entry
             // is exactly the range's lower bound, or if a unique search has found an entry that is not deleted.
             let is_start = index.id.is_primary() && *entry == scan.range.start && !scan.is_descending();
-            let is_gap_irrelevant = is_start || (scan.is_unique() && self.store.is_live(entry));
+            let is_gap_irrelevant = is_start || (scan.is_unique() && self.database.store.is_live(entry));
             let kind = if is_repeatable && !is_gap_irrelevant { Kind::NextKey } else { Kind::Record };
             if kind == Kind::NextKey {
-                trace!(cx, "my-gap");
+                trace!(self.cx, "my-gap");
             }
-            trace!(cx, "my-is-semi-consistent");
-            let has_waited_here = execution.cursor.waited_at.as_ref() == Some(entry);
+            trace!(self.cx, "my-is-semi-consistent");
+            let has_waited_here = self.execution.cursor.waited_at.as_ref() == Some(entry);
             if scan.is_semi_consistent() && !is_match && !has_waited_here {
-                trace!(cx, "my-skip");
+                trace!(self.cx, "my-skip");
                 // The attempt to lock the row makes a writer's implicit lock explicit. If the row is free, its lock is
                 // taken and released, which leaves a group.
-                self.locks.make_explicit(entry);
+                let locks = &mut self.database.locks;
+                locks.make_explicit(entry);
                 let request = Request { owner, key: entry, kind, mode };
                 let lock = request.lock();
-                if cx.config().server_details && !self.locks.holds(&lock) && !self.locks.must_wait(&lock) {
-                    self.locks.join_group(request.group());
+                if self.cx.config().server_details && !locks.holds(&lock) && !locks.must_wait(&lock) {
+                    locks.join_group(request.group());
                 }
             } else {
-                trace!(cx, "my-lock");
+                trace!(self.cx, "my-lock");
                 let locks_row = scan.locks_rows() && row.as_ref().is_some_and(|row| scan.passes_pushdown(row));
                 // Below repeatable read, the lock on a row that does not match is released again. The exception is a
                 // read of a single unique key. The optimizer performs that read before the query runs, and keeps
@@ -244,146 +238,128 @@ impl Database {
                 let is_single_lookup = scan.is_unique() && prepared.plan.ranges.len() == 1 && prepared.action.is_read();
                 let keeps_lock = is_repeatable || is_match || (is_single_lookup && row.is_some());
                 let request = Request { owner, key: entry, kind, mode };
-                if !self.lock_with_row(cx, execution, request, locks_row.then_some(&key), keeps_lock)? {
+                if !self.lock_with_row(request, locks_row.then_some(&key), keeps_lock)? {
                     return Ok(false);
                 }
-                trace!(cx, "my-matches");
+                trace!(self.cx, "my-matches");
             }
         }
         if is_current_entry && let Some(version) = version {
-            execution.seen.insert(key.clone(), version.clone());
+            self.execution.seen.insert(key.clone(), version.clone());
             if is_match {
-                trace!(cx, "my-apply");
+                trace!(self.cx, "my-apply");
                 // Only `PostgreSQL` has to record its reads, so `is_recorded` is always `true` here.
-                execution.found.push_back(Found { key, version, is_recorded: true });
+                self.execution.found.push_back(Found { key, version, is_recorded: true });
             }
         }
         Ok(scan.is_unique() && is_record && is_current_entry)
     }
 
     /// Locks an entry, and then its `row` if one is given. Returns `false` if `SKIP LOCKED` passes over either.
-    fn lock_with_row(
-        &mut self,
-        cx: &mut Cx<'_>,
-        execution: &mut Execution,
-        request: Request<'_>,
-        row: Option<&Key>,
-        keeps_lock: bool,
-    ) -> Result<bool, Stop> {
+    fn lock_with_row(&mut self, request: Request<'_>, row: Option<&Key>, keeps_lock: bool) -> Result<bool, Stop> {
         let lock = request.lock();
         let row_request = row.map(|key| Request { key, kind: Kind::Record, ..request });
         // The entry stays locked while the statement waits for its row, but no longer if the row then does not match.
-        let waits_for_row = row_request.is_some_and(|row_request| self.locks.must_wait(&row_request.lock()));
-        if execution.cursor.provisional.take_if(|entry| entry == request.key).is_some() && !keeps_lock {
-            self.locks.release_if(request.owner, &|held| held.lock == lock);
-            return row_request
-                .map_or(Ok(true), |row_request| self.lock_or_skip(cx, execution, row_request, keeps_lock));
+        let waits_for_row = row_request.is_some_and(|row_request| self.database.locks.must_wait(&row_request.lock()));
+        if self.execution.cursor.provisional.take_if(|entry| entry == request.key).is_some() && !keeps_lock {
+            self.database.locks.release_if(request.owner, &|held| held.lock == lock);
+            return row_request.map_or(Ok(true), |row_request| self.lock_or_skip(row_request, keeps_lock));
         }
-        let is_new = !self.locks.holds(&lock);
-        if !self.lock_or_skip(cx, execution, request, keeps_lock || waits_for_row)? {
+        let is_new = !self.database.locks.holds(&lock);
+        if !self.lock_or_skip(request, keeps_lock || waits_for_row)? {
             return Ok(false);
         }
-        if is_new && waits_for_row && cx.config().server_details {
-            execution.cursor.provisional = Some(request.key.clone());
+        if is_new && waits_for_row && self.cx.config().server_details {
+            self.execution.cursor.provisional = Some(request.key.clone());
         }
         let Some(row_request) = row_request else { return Ok(true) };
-        trace!(cx, "my-lock-row");
-        self.lock_or_skip(cx, execution, row_request, keeps_lock)
+        trace!(self.cx, "my-lock-row");
+        self.lock_or_skip(row_request, keeps_lock)
     }
 
     /// Locks an entry. Returns `false` if `SKIP LOCKED` passes over it instead.
     ///
     /// If `keeps_lock` is `false` and the lock is free, the lock is released again at once.
-    fn lock_or_skip(
-        &mut self,
-        cx: &Cx<'_>,
-        execution: &mut Execution,
-        request: Request<'_>,
-        keeps_lock: bool,
-    ) -> Result<bool, Stop> {
-        self.locks.make_explicit(request.key);
-        if self.locks.must_wait(&request.lock()) && !self.may_wait(cx, execution, &request.lock())? {
+    fn lock_or_skip(&mut self, request: Request<'_>, keeps_lock: bool) -> Result<bool, Stop> {
+        self.database.locks.make_explicit(request.key);
+        if self.database.locks.must_wait(&request.lock()) && !self.may_wait(&request.lock())? {
             return Ok(false);
         }
-        self.lock_entry(cx, request, keeps_lock)?;
+        self.database.lock_entry(self.cx, request, keeps_lock)?;
         Ok(true)
     }
 
     /// Locks the gap or the entry at which a scan finds that its range has ended.
-    fn lock_range_end(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, scan: RangeScan<'_>) -> Result<(), Stop> {
+    fn lock_range_end(&mut self, scan: RangeScan<'_>) -> Result<(), Stop> {
         let RangeScan { range, index, mode, is_repeatable, .. } = scan;
-        let waited_at = execution.cursor.waited_at.as_ref();
+        let waited_at = self.execution.cursor.waited_at.as_ref();
         if scan.is_descending() {
             // An entry was passed over if it is deleted, or if `SKIP LOCKED` has found its row locked.
             let is_locked =
-                |entry| self.locks.must_wait(&Lock::row(execution.txn, &scan.prepared.table.row_key(entry), mode));
-            let was_found = |entry| self.store.is_live(entry) && !(execution.has_skipped && is_locked(entry));
-            if scan.is_backward_lookup() && !self.store.records(range).any(was_found) {
+                |entry| self.database.locks.must_wait(&Lock::row(self.txn, &scan.prepared.table.row_key(entry), mode));
+            let was_found =
+                |entry| self.database.store.is_live(entry) && !(self.execution.has_skipped && is_locked(entry));
+            if scan.is_backward_lookup() && !self.database.store.records(range).any(was_found) {
                 // A read by equality that finds nothing locks only the gap before the entry at which it stops.
-                let before = self.entry_before(&range.start);
+                let before = self.database.entry_before(&range.start);
                 let is_index_start = before.values.is_empty();
                 if is_repeatable && !is_index_start {
-                    self.lock_gap(cx, Request { owner: execution.txn, key: &before, kind: Kind::Gap, mode });
+                    self.database.lock_gap(self.cx, Request { owner: self.txn, key: &before, kind: Kind::Gap, mode });
                 }
                 return Ok(());
             }
             // Continue below the range. If the statement has waited for an entry there, resume at that entry.
             let end = waited_at.map_or_else(|| range.start.clone(), |key| key.after().min(range.start.clone()));
-            return self.lock_beyond(cx, execution, scan, &Range { end, ..Range::all(index.id) });
+            return self.lock_beyond(scan, &Range { end, ..Range::all(index.id) });
         }
         // Continue above the range. If the statement has waited for an entry there, resume at that entry.
         let start = waited_at.map_or(&range.end, |key| key.max(&range.end)).clone();
-        let next = self.entry_from(&start);
+        let next = self.database.entry_from(&start);
         // `InnoDB` itself recognises where an equality search ends. At repeatable read and above, it also recognises
         // where a range of the primary index ends. In all other cases, the server must see an entry beyond the range.
         let innodb_detects_end = range.point().is_some() || (index.id.is_primary() && is_repeatable);
         if !innodb_detects_end {
             let beyond = Range { start, ..Range::all(index.id) };
-            return if scan.is_semi_consistent() { Ok(()) } else { self.lock_beyond(cx, execution, scan, &beyond) };
+            return if scan.is_semi_consistent() { Ok(()) } else { self.lock_beyond(scan, &beyond) };
         }
         // A range that ends exactly at an existing row needs no lock on the gap after that row. If the row is the last
         // in the index, however, every scan except a unique search still locks the gap.
-        let ends_at_row = index.id.is_primary() && range.last().is_some_and(|last| self.store.has_record(&last));
+        let ends_at_row =
+            index.id.is_primary() && range.last().is_some_and(|last| self.database.store.has_record(&last));
         let locks_index_end = next.is_end() && !scan.is_unique();
         if is_repeatable && (!ends_at_row || locks_index_end) {
-            trace!(cx, "my-last-gap");
-            self.lock_gap(cx, Request { owner: execution.txn, key: &next, kind: Kind::Gap, mode });
+            trace!(self.cx, "my-last-gap");
+            self.database.lock_gap(self.cx, Request { owner: self.txn, key: &next, kind: Kind::Gap, mode });
         }
         Ok(())
     }
 
     /// Locks the entries beyond a range, up to the first entry that is not deleted. The server needs to see that
     /// entry to know that the range has ended.
-    fn lock_beyond(
-        &mut self,
-        cx: &mut Cx<'_>,
-        execution: &mut Execution,
-        scan: RangeScan<'_>,
-        beyond: &Range,
-    ) -> Result<(), Stop> {
+    fn lock_beyond(&mut self, scan: RangeScan<'_>, beyond: &Range) -> Result<(), Stop> {
         let RangeScan { prepared, mode, is_repeatable, .. } = scan;
-        let owner = execution.txn;
+        let owner = self.txn;
         let kind = if is_repeatable { Kind::NextKey } else { Kind::Record };
         let mut remaining = beyond.clone();
         loop {
             let next = if scan.is_descending() {
-                self.store.records(&remaining).next_back()
+                self.database.store.records(&remaining).next_back()
             } else {
-                self.store.records(&remaining).next()
+                self.database.store.records(&remaining).next()
             };
             let Some(entry) = next.cloned() else { break };
-            trace!(cx, "my-next-row", entry.fact());
-            let is_deleted = self.store.current(&entry, owner).is_some_and(|version| version.row.is_none());
+            trace!(self.cx, "my-next-row", entry.fact());
+            let is_deleted = self.database.store.current(&entry, owner).is_some_and(|version| version.row.is_none());
             let key = prepared.table.row_key(&entry);
             let locks_row = scan.locks_rows() && !scan.has_pushdown() && !is_deleted;
             // Only an ascending scan below repeatable read releases the lock again.
             let keeps_lock = is_repeatable || scan.is_descending();
             // Store this entry in the cursor in advance, so that the scan resumes here if one of the next two locks has
             // to wait. If neither waits, the cursor gets its previous value back.
-            let previous_waited_at = execution.cursor.waited_at.replace(entry.clone());
+            let previous_waited_at = self.execution.cursor.waited_at.replace(entry.clone());
             let request = Request { owner, key: &entry, kind, mode };
-            let is_locked = self.lock_with_row(cx, execution, request, locks_row.then_some(&key), keeps_lock)?;
-            execution.cursor.waited_at = previous_waited_at;
+            let is_locked = self.lock_with_row(request, locks_row.then_some(&key), keeps_lock)?;
+            self.execution.cursor.waited_at = previous_waited_at;
             if is_locked && !is_deleted {
                 return Ok(());
             }
@@ -395,8 +371,8 @@ impl Database {
         }
         // The scan has run out of entries. An ascending scan then locks the gap at the end of the index.
         if is_repeatable && !scan.is_descending() {
-            trace!(cx, "my-last-gap");
-            self.lock_gap(cx, Request { owner, key: &beyond.end, kind: Kind::Gap, mode });
+            trace!(self.cx, "my-last-gap");
+            self.database.lock_gap(self.cx, Request { owner, key: &beyond.end, kind: Kind::Gap, mode });
         }
         Ok(())
     }

@@ -56,16 +56,13 @@ pub(super) fn of(world: &World<Isolation>, line: &Line, schema: &Schema) -> Vec<
     caveats
 }
 
-/// Returns whether the transaction of a line's client is serializable.
-fn is_serializable(world: &World<Isolation>, line: &Line) -> bool {
-    Terminals::of(world).clients.get(&line.client).is_some_and(|terminal| terminal.level == Level::Serializable)
-}
-
 fn postgres(world: &World<Isolation>, line: &Line) -> Vec<Caveat> {
     let mut caveats = Vec::new();
-    let mut others = Terminals::of(world).clients.iter().filter(|(client, _)| **client != line.client);
+    let clients = &Terminals::of(world).clients;
+    let is_serializable = clients.get(&line.client).is_some_and(|terminal| terminal.level == Level::Serializable);
+    let mut others = clients.iter().filter(|(client, _)| **client != line.client);
     let has_rival = others.any(|(_, other)| other.status == Status::Open && other.level == Level::Serializable);
-    if !world.config().page_locks && line.statement.inserted_rows() > 0 && is_serializable(world, line) && has_rival {
+    if !world.config().page_locks && line.statement.inserted_rows() > 0 && is_serializable && has_rival {
         caveats.push(Caveat::PageLocks);
     }
     let waits_or_has_waited = matches!(

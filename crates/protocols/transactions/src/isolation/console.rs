@@ -173,13 +173,13 @@ impl<'a> Console<'a> {
 
     /// Returns whether this kind of trouble has occurred in the run so far.
     pub fn has_had(self, trouble: Trouble) -> bool {
-        self.0.monitor().troubles.0[trouble as usize]
+        Terminals::of(self.0).totals.troubles[trouble as usize]
     }
 
     /// Returns the number of lines that the terminals have recorded so far, to be passed to [`Self::entries_since`]
     /// later.
     pub fn position(self) -> usize {
-        Terminals::of(self.0).total
+        Terminals::of(self.0).totals.total
     }
 
     /// Returns the entries since an earlier position. Old entries are dropped, but at least the last dozen remain.

@@ -11,14 +11,14 @@ use super::database::{Database, Event};
 use super::dependencies::{Accesses, Dependency, Edge, Graph, Read};
 use super::error::Error;
 use super::execution::Execution;
-use super::key::{IndexId, Key};
-use super::locks::{Lock, Resource};
+use super::key::Key;
+use super::locks::Resource;
 use super::prepare::Action;
 use super::sessions::Durable;
 use super::store::{KeyMap, Row};
 use super::terminals::{Finding, Terminals, waits};
 use super::{Config, DATABASE, Engine, Isolation, Level, TxnId, anomalies};
-use consistory_kernel::{Map, MonitorReport, Observation, Observer, Set};
+use consistory_kernel::{Map, MonitorReport, Observation, Observer};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::properties;
 use consistory_scene::Severity;
@@ -94,16 +94,6 @@ pub struct Monitor {
     committed: KeyMap<(TxnId, Option<Row>)>,
     /// The last violation of each property, by the property's number.
     pub(super) evidence: Unhashed<Map<u8, Evidence>>,
-    /// The greatest number of rows so far, up to [`DIAGRAM_ROWS_MAX`]. The diagram reserves room for this many rows.
-    pub(super) most_rows: Unhashed<usize>,
-    /// The indexes whose locks the diagram has shown so far in the run.
-    pub(super) locked_indexes: Unhashed<Set<IndexId>>,
-    /// Whether a statement has waited for a lock so far in the run.
-    pub(super) has_waited: Unhashed<bool>,
-    /// Whether a transaction has had predicate locks so far in the run.
-    pub(super) has_had_predicate_locks: Unhashed<bool>,
-    /// For each kind of [`Trouble`], whether it has happened in the run. The index is the kind's discriminant.
-    pub(super) troubles: Unhashed<[bool; 3]>,
     pub(super) terminals: Unhashed<Terminals>,
 }
 
@@ -141,24 +131,26 @@ impl Observer<Isolation> for Monitor {
                 | Event::Dangerous(_) => {}
             }
         }
-        self.most_rows.0 = self.most_rows.0.max(database.store.rows().take(DIAGRAM_ROWS_MAX).count());
+        let terminals = &mut self.terminals.0;
+        let rows = database.store.rows().take(DIAGRAM_ROWS_MAX).count();
+        terminals.totals.most_rows = terminals.totals.most_rows.max(rows);
         // Collect the indexes that the diagram draws in order to show their locks. The locks of T0 do not count, since
         // that transaction only sets up the data. If no table comes from `CREATE TABLE`, only gap locks count.
         let has_sql_tables = !database.catalog.declared().is_empty();
-        let is_drawn = |lock: &&Lock| {
-            let is_from_setup = self.terminals.0.is_setup(lock.owner);
-            !is_from_setup && (has_sql_tables || matches!(lock.resource, Resource::Gap(..)))
-        };
-        self.locked_indexes.0.extend(database.locks.all().filter(is_drawn).map(|lock| lock.resource.key().index));
-        self.has_waited.0 |= !database.locks.waiting.is_empty();
-        self.has_had_predicate_locks.0 |= database.conflicts.0.iter().next().is_some();
+        for lock in database.locks.all().filter(|lock| has_sql_tables || matches!(lock.resource, Resource::Gap(..))) {
+            if !terminals.is_setup(lock.owner) {
+                terminals.totals.locked_indexes.insert(lock.resource.key().index);
+            }
+        }
+        terminals.totals.has_waited |= !database.locks.waiting.is_empty();
+        terminals.totals.has_had_predicate_locks |= database.conflicts.0.iter().next().is_some();
         self.check_waits(database, report);
     }
 }
 
 impl Monitor {
     fn record_trouble(&mut self, trouble: Trouble) {
-        self.troubles.0[trouble as usize] = true;
+        self.terminals.0.totals.troubles[trouble as usize] = true;
     }
 
     /// Reports whether a property holds. If it does not, keeps the evidence for the diagram.
@@ -276,7 +268,7 @@ impl Monitor {
                 terminals.finding = Some(Finding::Anomaly(anomaly));
             }
             terminals.edges = cycle;
-            terminals.cycles += 1;
+            terminals.totals.cycles += 1;
         }
     }
 

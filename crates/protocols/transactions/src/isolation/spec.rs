@@ -1,12 +1,12 @@
 //! The [`Spec`] implementation: metadata, default setup, scenario conditions, and the matrix of anomalies.
 
 use super::key::Key;
+use super::language::Value;
 use super::short::{KeyType, parse_key};
-use super::store::Row;
 use super::terminals::Terminals;
 use super::{Config, DATABASE, Engine, Isolation, Level, Mutant, oracle, properties};
 use consistory_kernel::{ClientPolicy, Setup, World};
-use consistory_protocol_api::anomaly_matrix::{self, AnomalyMatrix, Column};
+use consistory_protocol_api::anomaly_matrix::{AnomalyMatrix, Column, Row};
 use consistory_protocol_api::capabilities::{SettingResults, Testing};
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::LiveMetric;
@@ -31,20 +31,16 @@ const MATRIX: AnomalyMatrix = AnomalyMatrix::new(
         Column::new(MYSQL, "S", "isolation.level.serializable", "engine=mysql&level=serializable"),
     ],
     &[
-        anomaly_matrix::Row::new("isolation.matrix.dirty_write", "no-dirty-write", &["dirty-write"]),
-        anomaly_matrix::Row::new("isolation.property.aborted-read", "aborted-read", &["aborted-read"]),
-        anomaly_matrix::Row::new("isolation.property.intermediate-read", "intermediate-read", &["intermediate-read"]),
-        anomaly_matrix::Row::new("isolation.property.circular-flow", "circular-flow", &["circular-flow"]),
-        anomaly_matrix::Row::new(
-            "isolation.property.vanished-transaction",
-            "vanished-transaction",
-            &["half-a-transfer"],
-        ),
-        anomaly_matrix::Row::new("isolation.property.phantom", "phantom", &["phantom", "phantom-write"]),
-        anomaly_matrix::Row::new("isolation.property.lost-update", "lost-update", &["lost-update"]),
-        anomaly_matrix::Row::new("isolation.property.read-skew", "read-skew", &["read-skew", "current-read"]),
-        anomaly_matrix::Row::new("isolation.property.write-skew", "write-skew", &["write-skew"]),
-        anomaly_matrix::Row::new("isolation.property.predicate-skew", "predicate-skew", &["double-booking"]),
+        Row::new("isolation.matrix.dirty_write", "no-dirty-write", &["dirty-write"]),
+        Row::new("isolation.property.aborted-read", "aborted-read", &["aborted-read"]),
+        Row::new("isolation.property.intermediate-read", "intermediate-read", &["intermediate-read"]),
+        Row::new("isolation.property.circular-flow", "circular-flow", &["circular-flow"]),
+        Row::new("isolation.property.vanished-transaction", "vanished-transaction", &["half-a-transfer"]),
+        Row::new("isolation.property.phantom", "phantom", &["phantom", "phantom-write"]),
+        Row::new("isolation.property.lost-update", "lost-update", &["lost-update"]),
+        Row::new("isolation.property.read-skew", "read-skew", &["read-skew", "current-read"]),
+        Row::new("isolation.property.write-skew", "write-skew", &["write-skew"]),
+        Row::new("isolation.property.predicate-skew", "predicate-skew", &["double-booking"]),
     ],
     // The text for a level at which the anomaly occurs only in the row's second scenario.
     "isolation.matrix.partly",
@@ -91,9 +87,9 @@ impl Spec for Isolation {
         ..Testing::DEFAULT
     };
     const FIGURES: &'static [LiveMetric<Self>] = &[
-        ("cycles", "isolation.metric.cycles", |world| Some(Terminals::of(world).cycles)),
-        ("commits", "isolation.metric.commits", |world| Some(Terminals::of(world).commits)),
-        ("aborts", "isolation.metric.aborts", |world| Some(Terminals::of(world).aborts)),
+        ("cycles", "isolation.metric.cycles", |world| Some(Terminals::of(world).totals.cycles)),
+        ("commits", "isolation.metric.commits", |world| Some(Terminals::of(world).totals.commits)),
+        ("aborts", "isolation.metric.aborts", |world| Some(Terminals::of(world).totals.aborts)),
     ];
 
     fn defaults() -> Setup<Self> {
@@ -133,13 +129,13 @@ impl Spec for Isolation {
         let key_named = |word| parse_key(word, KeyType::Text).map(Key::short);
         let key_and_value_columns =
             world.disk(DATABASE).and_then(|disk| disk.catalog(world.config()).tables[0].key_value_columns());
-        let value_of = |row: &Row| key_and_value_columns.and_then(|[_, value]| row[value].integer());
+        let value_of = |row: &[Value]| key_and_value_columns.and_then(|[_, value]| row[value].integer());
         match *words {
             ["value", key, value] => {
                 let expected = if value == "nil" { None } else { Some(value.parse().ok()?) };
                 let stored = world.disk(DATABASE)?.rows.get(&key_named(key)?);
                 let row = stored.and_then(|version| version.row.as_ref());
-                Some(row.and_then(value_of) == expected)
+                Some(row.and_then(|row| value_of(row)) == expected)
             }
             ["blocked", client] => {
                 let client = client_named(client)?;
@@ -152,7 +148,7 @@ impl Spec for Isolation {
                 let seen = world.node(DATABASE).and_then(|node| {
                     let txn = node.transaction_of(client)?;
                     let version = node.store.visible(&key, node.current_snapshot(txn))?;
-                    version.row.as_ref().and_then(value_of)
+                    value_of(version.row.as_ref()?)
                 });
                 Some(seen == Some(value.parse().ok()?))
             }

@@ -115,10 +115,9 @@ impl Store {
     pub(super) fn recover(rows: &KeyMap<Version>) -> Self {
         Self {
             chains: rows.iter().map(|(key, version)| (key.clone(), vec![version.clone()])).collect(),
-            unsettled: Unhashed::default(),
             writes: rows.values().map(|version| version.number).max().unwrap_or(0),
             commits: rows.values().filter_map(|version| version.commit).max().unwrap_or(0),
-            purged: None,
+            ..Self::default()
         }
     }
 

@@ -6,7 +6,7 @@
 use super::database::{Contention, Database, Event};
 use super::dependencies::{Dependency, Edge};
 use super::error::Error;
-use super::key::Key;
+use super::key::{IndexId, Key};
 use super::language::Statement;
 use super::locks::Lock;
 use super::prepare::Prepared;
@@ -14,7 +14,7 @@ use super::properties::READ_SKEW;
 use super::store::Row;
 use super::summary::Summary;
 use super::{Engine, Isolation, Level, TxnId};
-use consistory_kernel::{Map, ProcessId, World};
+use consistory_kernel::{Map, ProcessId, Set, World};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -95,20 +95,10 @@ pub(super) enum Finding {
 /// A run with SQL clears the history only once, after T0. An SQL script often ends with a query that shows the
 /// outcome, and that query must not erase the script's lines.
 #[derive(Clone, Debug, Default)]
-#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(super) struct Terminals {
+    pub(super) totals: Totals,
     pub(super) clients: Map<ProcessId, Terminal>,
     pub(super) lines: VecDeque<Line>,
-    /// The greatest length that `lines` has had.
-    pub(super) longest: usize,
-    /// The number of lines so far, including those that are no longer kept.
-    pub(super) total: usize,
-    /// Whether any statement has come from SQL, according to [`Statement::is_sql`].
-    pub(super) has_sql: bool,
-    /// Whether a statement has named an isolation level.
-    pub(super) has_own_level: bool,
-    /// Whether a transaction has begun before T0 had ended.
-    has_overlapped_setup: bool,
     /// The number of statements since the history was last cleared.
     pub(super) statements: u32,
     /// The result of the statement that is about to get its response.
@@ -122,12 +112,38 @@ pub(super) struct Terminals {
     /// The last deadlock or, if there was none, the last wait for a lock. The `u32` is the number of statements that
     /// had arrived by then.
     pub(super) contention: Option<(u32, Rc<Contention>)>,
+}
+
+/// What is known about the whole run so far.
+#[derive(Clone, Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
+pub(super) struct Totals {
+    /// The greatest length that [`Terminals::lines`] has had.
+    pub(super) longest: usize,
+    /// The number of lines so far, including those that are no longer kept.
+    pub(super) total: usize,
+    /// Whether any statement has come from SQL, according to [`Statement::is_sql`].
+    pub(super) has_sql: bool,
+    /// Whether a statement has named an isolation level.
+    pub(super) has_own_level: bool,
+    /// Whether a transaction has begun before T0 had ended.
+    has_overlapped_setup: bool,
     /// The columns that statements after the setup have used, as a set of bits, by the number of their table.
     pub(super) used_columns: Map<usize, u128>,
     pub(super) commits: u64,
     /// The number of transactions that the database has aborted.
     pub(super) aborts: u64,
     pub(super) cycles: u64,
+    /// The greatest number of rows so far, up to `DIAGRAM_ROWS_MAX`. The diagram reserves room for this many rows.
+    pub(super) most_rows: usize,
+    /// The indexes whose locks the diagram has shown so far in the run.
+    pub(super) locked_indexes: Set<IndexId>,
+    /// Whether a statement has waited for a lock so far in the run.
+    pub(super) has_waited: bool,
+    /// Whether a transaction has had predicate locks so far in the run.
+    pub(super) has_had_predicate_locks: bool,
+    /// For each kind of `Trouble`, whether it has happened in the run. The index is the kind's discriminant.
+    pub(super) troubles: [bool; 3],
 }
 
 /// Returns the edges of a deadlock: the owner of each request waits for the owner of the next request. The last request
@@ -151,7 +167,7 @@ impl Terminals {
     pub(super) fn record(&mut self, event: &Event, database: &Database, engine: Engine) {
         match *event {
             Event::Began(txn, client, level) => {
-                self.has_overlapped_setup |=
+                self.totals.has_overlapped_setup |=
                     self.clients.values().any(|other| other.txn == SETUP_TXN && other.status == Status::Open);
                 self.clear_if_idle();
                 self.clients.insert(client, Terminal { txn, level, status: Status::Open, has_statement: false });
@@ -167,13 +183,13 @@ impl Terminals {
                 }
                 // A run with SQL keeps its lines. But when a transaction begins while no other transaction is open, the
                 // earlier findings are out of date.
-                if self.has_sql && statement.is_begin() && self.open_count() == 1 {
+                if self.totals.has_sql && statement.is_begin() && self.open_count() == 1 {
                     self.finding = None;
                     self.edges.clear();
                     self.contention = None;
                 }
-                self.has_sql |= statement.is_sql();
-                self.has_own_level |= matches!(statement, Statement::Begin(Some(_)) | Statement::SetLevel(..));
+                self.totals.has_sql |= statement.is_sql();
+                self.totals.has_own_level |= matches!(statement, Statement::Begin(Some(_)) | Statement::SetLevel(..));
                 let txn = self.clients.get(&client).map_or(SETUP_TXN, |terminal| terminal.txn);
                 let mut is_repeated_begin = false;
                 if let Some(terminal) = self.clients.get_mut(&client)
@@ -220,7 +236,7 @@ impl Terminals {
 
     /// Returns whether a transaction only sets up the data for the others.
     pub(super) fn is_setup(&self, txn: TxnId) -> bool {
-        txn == SETUP_TXN && !self.has_overlapped_setup
+        txn == SETUP_TXN && !self.totals.has_overlapped_setup
     }
 
     pub(super) fn crash(&mut self) {
@@ -254,7 +270,7 @@ impl Terminals {
         let read = if selects_all_columns { prepared.condition_column_mask() } else { prepared.column_mask() };
         let txn = line.txn;
         if !self.is_setup(txn) {
-            *self.used_columns.entry(prepared.table.key().id.table).or_default() |= read | prepared.assigned();
+            *self.totals.used_columns.entry(prepared.table.key().id.table).or_default() |= read | prepared.assigned();
         }
     }
 
@@ -266,34 +282,20 @@ impl Terminals {
     fn clear_if_idle(&mut self) {
         let is_right_after_setup =
             self.clients.len() == 1 && self.clients.values().all(|terminal| self.is_setup(terminal.txn));
-        if self.open_count() == 0 && (is_right_after_setup || !self.has_sql) {
-            let Self { longest, total, has_sql, has_own_level, has_overlapped_setup, commits, aborts, cycles, .. } =
-                *self;
-            let used_columns = core::mem::take(&mut self.used_columns);
-            *self = Self {
-                longest,
-                total,
-                has_sql,
-                has_own_level,
-                has_overlapped_setup,
-                used_columns,
-                commits,
-                aborts,
-                cycles,
-                ..Self::default()
-            };
+        if self.open_count() == 0 && (is_right_after_setup || !self.totals.has_sql) {
+            *self = Self { totals: core::mem::take(&mut self.totals), ..Self::default() };
         }
     }
 
     fn push(&mut self, line: Line) {
-        self.total += 1;
-        let capacity = if self.has_sql { SQL_LINES_MAX } else { LINES_MAX };
+        self.totals.total += 1;
+        let capacity = if self.totals.has_sql { SQL_LINES_MAX } else { LINES_MAX };
         if self.lines.len() == capacity {
             // A waiting statement keeps its line, from which the line of its result is made.
             self.lines.remove(self.lines.iter().position(|line| !line.is_waiting()).unwrap_or(0));
         }
         self.lines.push_back(line);
-        self.longest = self.longest.max(self.lines.len());
+        self.totals.longest = self.totals.longest.max(self.lines.len());
     }
 
     fn respond(&mut self, client: ProcessId, error: Option<&Error>) {
@@ -325,10 +327,10 @@ impl Terminals {
             terminal.status = status.clone();
         }
         if status == Status::Committed {
-            self.commits += 1;
+            self.totals.commits += 1;
         }
         if let Status::Aborted(Some(error)) = status {
-            self.aborts += 1;
+            self.totals.aborts += 1;
             self.finding = Some(Finding::Error(txn, error));
         }
     }

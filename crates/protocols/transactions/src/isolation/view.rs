@@ -69,8 +69,8 @@ impl Render for Isolation {
 fn run_notes(world: &World<Isolation>, notes: &mut SettingNotes) {
     // Warn if a statement overrides the `level` setting, but only in a run with SQL. A run without SQL may be one
     // of the course's puzzles, and the warning would give away its solution.
-    let terminals = Terminals::of(world);
-    if terminals.has_sql && terminals.has_own_level {
+    let totals = &Terminals::of(world).totals;
+    if totals.has_sql && totals.has_own_level {
         notes.adjust("level", "isolation.setting.own_level");
     }
 }
@@ -83,7 +83,7 @@ pub(super) fn final_rows(world: &World<Isolation>) -> Option<String> {
     let disk = world.disk(DATABASE)?;
     let catalog = disk.catalog(world.config());
     // The monitor records the columns that statements have used in each table since the setup.
-    let used_columns = &Terminals::of(world).used_columns;
+    let used_columns = &Terminals::of(world).totals.used_columns;
     let rows = || disk.rows.iter().filter(|(key, _)| key.index.is_primary());
     // The rows count as few if they would fit into a badge. Counting can stop at the first row too many.
     let has_few_rows = rows().take(BADGE_ROWS_MAX + 1).count() <= BADGE_ROWS_MAX;

@@ -2,7 +2,6 @@
 
 use super::catalog::Catalog;
 use super::database::Database;
-use super::error::Error;
 use super::key::Key;
 use super::locks::{Lock, Resource};
 use super::summary::Unseen;
@@ -33,7 +32,10 @@ pub(super) fn summary(world: &World<Isolation>) -> (Text, Tone) {
             let key = if terminals.has_kept_updates() { "isolation.note.kept" } else { "isolation.note.anomaly" };
             (text!(key, name = Arg::Word(property.name), definition = Arg::Word(property.says)), Tone::Bad)
         }
-        Some(Finding::Error(txn, error)) => (failure(*txn, error), Tone::Warning),
+        Some(Finding::Error(txn, error)) => {
+            let [_, cause] = error.translation_keys();
+            (txn_text(cause, *txn), Tone::Warning)
+        }
         None if !database.catalog.declared().is_empty()
             && let Some(line) = terminals.lines.back()
             && let Some(unseen) = line.summary().and_then(|summary| summary.unseen.as_ref()) =>
@@ -68,11 +70,6 @@ pub(super) fn unseen_text(catalog: &Catalog, reader: TxnId, Unseen { key, seen, 
         None => txn_text("isolation.note.absent", reader),
     };
     sentence.with("key", key_arg(catalog, key)).with("reason", Arg::Text(txn_text(reason, newer.writer).into()))
-}
-
-fn failure(txn: TxnId, error: &Error) -> Text {
-    let [_, cause] = error.translation_keys();
-    txn_text(cause, txn)
 }
 
 fn rule(engine: Engine, level: Level) -> Text {

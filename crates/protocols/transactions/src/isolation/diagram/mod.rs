@@ -53,7 +53,7 @@ fn with_database(cx: &DiagramContext<'_, Isolation>, schedule: Block) -> Diagram
     };
     let wide_card_width = if versions::has_long_keys(cx.end()) { LONG_KEYS_CARD_WIDTH } else { CARD_WIDTH };
     let wide = beside(schedule.clone().width(SQL_WIDTH), wide_card_width);
-    let has_sql = cx.end().monitor().terminals.0.has_sql;
+    let has_sql = cx.end().monitor().terminals.0.totals.has_sql;
     let medium = beside(if has_sql { schedule.clone().width(WRAPPED_SQL_WIDTH) } else { schedule.clone() }, CARD_WIDTH);
     let narrow = Block::column([card(CARD_WIDTH), Block::space(0, 1), schedule]);
     let (note, tone) = summary(cx.world);

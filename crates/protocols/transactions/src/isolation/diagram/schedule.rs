@@ -59,7 +59,7 @@ pub(super) fn schedule(cx: &DiagramContext<'_, Isolation>) -> Schedule {
     }
     drawn.extend(clients.iter().flat_map(|client| connection_lines(cx, *client, &lines)));
     // The schedule has room for the most lines that the run will ever have, so that its size stays constant.
-    let most_lines = Terminals::of(cx.end()).longest;
+    let most_lines = Terminals::of(cx.end()).totals.longest;
     // One more line is reserved for the name of an anomaly.
     let mut schedule = Schedule::new(most_lines.max(LINES_MIN) + 1, drawn);
     for client in clients {
@@ -230,7 +230,7 @@ fn draw_line(world: &World<Isolation>, line: &Line, schema: &Schema) -> Schedule
     let text = portable_sql(&line.statement, schema, has_created_rows);
     let drawn = |text| ScheduleLine::new(line.client, line.number, Text::plain(text), results);
     // A run that was written in SQL always shows SQL. Other runs show short statements, and SQL only if it fits.
-    let is_sql_run = Terminals::of(world).has_sql;
+    let is_sql_run = Terminals::of(world).totals.has_sql;
     if is_sql_run {
         return drawn(text.replace("TRANSACTION ISOLATION LEVEL", "…")).small();
     }

@@ -21,7 +21,6 @@ use crate::isolation::view::{row_text, shown_columns, version_text};
 use crate::isolation::why::{key_arg, txn_text};
 use crate::isolation::{DATABASE, Engine, Isolation, TxnId};
 use consistory_kernel::{ChoiceEnum, Set, World};
-use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::cards::count_badge;
 use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::blocks::why::{comma_list, number};
@@ -82,7 +81,7 @@ struct IndexLines {
 pub(super) fn has_long_keys(world: &World<Isolation>) -> bool {
     let Some(database) = world.node(DATABASE) else { return false };
     let is_long = |key: &Key| database.catalog.value_of(key).len() > SHORT_KEY_LENGTH;
-    world.monitor().locked_indexes.0.iter().any(|index| database.store.keys(&Range::all(*index)).any(is_long))
+    Terminals::of(world).totals.locked_indexes.iter().any(|index| database.store.keys(&Range::all(*index)).any(is_long))
 }
 
 /// Returns the card's content, and the arrows from each version to the next.
@@ -95,11 +94,8 @@ pub(super) fn card_content(cx: &DiagramContext<'_, Isolation>) -> (Block, Vec<Ar
         recovered = cx.world.disk(DATABASE).map(|disk| Database::stored(disk, cx.world.config())).unwrap_or_default();
         &recovered
     };
-    let final_monitor = cx.end().monitor();
-    let Unhashed(ever_locked) = &final_monitor.locked_indexes;
-    let Unhashed(has_waited) = final_monitor.has_waited;
-    let Unhashed(has_had_predicate_locks) = final_monitor.has_had_predicate_locks;
-    let index_count = ever_locked.len().min(INDEXES_MAX);
+    let totals = &Terminals::of(cx.end()).totals;
+    let index_count = totals.locked_indexes.len().min(INDEXES_MAX);
     let room_for_rows = (ROWS_MAX - index_count).max(1);
     let (rows, arrows) = draw_rows(cx, database, room_for_rows);
     let without_indexes = rows.above([other_locks(database, &rows.keys, Indexes::Hidden).into()]);
@@ -112,13 +108,13 @@ pub(super) fn card_content(cx: &DiagramContext<'_, Isolation>) -> (Block, Vec<Ar
     } else {
         let IndexLines { all, main } = index_lines(cx, database, index_count);
         let predicate_locks: Option<Block> =
-            has_had_predicate_locks.then(|| other_locks(database, &rows.keys, Indexes::Drawn).into());
+            totals.has_had_predicate_locks.then(|| other_locks(database, &rows.keys, Indexes::Drawn).into());
         let regular = rows.above(all.into_iter().chain(predicate_locks.clone()));
         // In the slim layout, the card is above the schedule, and has room for only the main index.
         let main_index = || [main.clone()].into_iter().chain(predicate_locks.clone());
         let slim = rows.above(main_index());
         // On a phone, the card cannot have both an index and several rows. The index is kept if it explains a wait.
-        let smallest = if !has_waited {
+        let smallest = if !totals.has_waited {
             below_engine(without_indexes)
         } else if cx.clients().count() > LANES_BELOW_ROW_MAX {
             Block::list(main_index())
@@ -133,20 +129,18 @@ pub(super) fn card_content(cx: &DiagramContext<'_, Isolation>) -> (Block, Vec<Ar
 
 /// Draws at most `count` rows. Also returns the arrows from each version to the next.
 fn draw_rows(cx: &DiagramContext<'_, Isolation>, database: &Database, count: usize) -> (Rows, Vec<Arrow>) {
-    let final_monitor = cx.end().monitor();
-    let Unhashed(final_terminals) = &final_monitor.terminals;
-    let Unhashed(most_rows) = final_monitor.most_rows;
+    let totals = &Terminals::of(cx.end()).totals;
     let keys = shown_keys(cx, database, count);
     let mut arrows = Vec::new();
     let mut blocks = Vec::new();
     for key in &keys {
-        let used_columns = final_terminals.used_columns.get(&key.index.table).copied().unwrap_or(0);
+        let used_columns = totals.used_columns.get(&key.index.table).copied().unwrap_or(0);
         let columns = shown_columns(&database.catalog, key, used_columns);
         blocks.push(row(cx.world, database, key, columns, &mut arrows));
     }
     // Blank rows reserve the room for rows that appear later in the run.
     let blank = row_block(Chip::plain("").bare(), NameWidth::Narrow, None, Vec::new());
-    blocks.resize(most_rows.clamp(1, count).max(keys.len()), blank);
+    blocks.resize(totals.most_rows.clamp(1, count).max(keys.len()), blank);
     (Rows { keys, blocks }, arrows)
 }
 
@@ -158,7 +152,7 @@ fn draw_rows(cx: &DiagramContext<'_, Isolation>, database: &Database, count: usi
 fn shown_keys(cx: &DiagramContext<'_, Isolation>, database: &Database, count: usize) -> Vec<Key> {
     // The last statement is considered only in a run with `CREATE TABLE`.
     let has_declared_tables = !database.catalog.declared().is_empty();
-    let Unhashed(terminals) = &cx.world.monitor().terminals;
+    let terminals = Terminals::of(cx.world);
     let last = if has_declared_tables { terminals.lines.back() } else { None };
     let summary = last.and_then(|line| line.summary());
     let unseen = summary.and_then(|summary| summary.unseen.as_ref()).map(|unseen| &unseen.key);
@@ -181,7 +175,7 @@ fn shown_keys(cx: &DiagramContext<'_, Isolation>, database: &Database, count: us
 /// Draws `count` indexes. They normally show the present locks. In two cases they show the locks at the last wait
 /// instead: if the latest statement has caused a deadlock, and if no locks are left.
 fn index_lines(cx: &DiagramContext<'_, Isolation>, database: &Database, count: usize) -> IndexLines {
-    let Unhashed(terminals) = &cx.world.monitor().terminals;
+    let terminals = Terminals::of(cx.world);
     let mut state =
         State { catalog: &database.catalog, store: &database.store, locks: &database.locks, cycle: &[], moment: None };
     if let Some((statement_number, contention)) = &terminals.contention {
@@ -200,7 +194,7 @@ fn index_lines(cx: &DiagramContext<'_, Isolation>, database: &Database, count: u
     txns.resize(cx.clients().take(LANES_MAX).count(), None);
     let mut indexes: Set<_> = state.locked_indexes(count).into_iter().collect();
     // Fill any remaining room with indexes that are locked at another time of the run, if they already exist.
-    let Unhashed(ever_locked) = &cx.end().monitor().locked_indexes;
+    let ever_locked = &Terminals::of(cx.end()).totals.locked_indexes;
     for index in ever_locked {
         let exists = database.catalog.tables.get(index.table).is_some_and(|table| index.position < table.indexes.len());
         if indexes.len() < count && exists {
@@ -290,7 +284,7 @@ fn row(world: &World<Isolation>, database: &Database, key: &Key, columns: u128, 
     let name = name.or_shorter(Text::plain(shorter)).strong().key(format!("row/{described}"));
     let is_exclusive = |resource: &Resource| matches!(resource, Resource::Row(_, Mode::Exclusive));
     let lock = database.locks.at(key).iter().find(|held| is_exclusive(&held.lock.resource));
-    let Unhashed(terminals) = &world.monitor().terminals;
+    let terminals = Terminals::of(world);
     let draw = |version: &&Version| {
         version_block(terminals, version, version_chip(catalog, key, version, columns), &readers_of(version))
     };

@@ -10,7 +10,7 @@ use crate::isolation::{Config, Engine};
 use core::cmp::Reverse;
 
 /// How a statement finds its rows.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(crate) struct Plan {
     pub(crate) index: IndexId,
@@ -53,15 +53,7 @@ pub(super) struct Merit {
 impl Plan {
     /// Creates the plan that scans a whole index.
     pub(super) fn whole(index: IndexId) -> Self {
-        Self {
-            index,
-            ranges: vec![Range::all(index)],
-            is_ordered: true,
-            is_descending: false,
-            is_covering: false,
-            follows_index: false,
-            has_nulls_last: false,
-        }
+        Self { index, ranges: vec![Range::all(index)], is_ordered: true, ..Self::default() }
     }
 
     /// Chooses the index with the greatest [`Merit`]. `hint` is the index named by `FORCE INDEX`, or the empty name for
@@ -99,11 +91,8 @@ impl Plan {
 
     /// Creates the plan that uses no index, neither to search nor to sort.
     pub(super) fn table_scan(prepared: &Prepared, config: &Config) -> Self {
-        Self {
-            is_ordered: prepared.order.is_empty(),
-            has_nulls_last: config.engine == Engine::Postgres,
-            ..Self::whole(prepared.table.key().id)
-        }
+        let has_nulls_last = config.engine == Engine::Postgres;
+        Self { is_ordered: prepared.order.is_empty(), has_nulls_last, ..Self::whole(prepared.table.key().id) }
     }
 
     /// Creates the plan for `FORCE INDEX`. In `PostgreSQL`, that is a plain index scan. For equalities that `OR` joins,

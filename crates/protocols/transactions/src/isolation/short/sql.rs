@@ -4,7 +4,7 @@
 
 use super::{Action, Insert, Keys, Output, Scan, Schema};
 use crate::isolation::Level;
-use crate::isolation::language::{Expression, Mode, Scope, Spelling, Statement, Value};
+use crate::isolation::language::{Expression, Mode, Scope, Spelling, Statement};
 use consistory_kernel::ChoiceEnum;
 
 pub(crate) fn sql(statement: &Statement, schema: &Schema) -> String {
@@ -24,7 +24,7 @@ pub(crate) fn sql(statement: &Statement, schema: &Schema) -> String {
         Statement::Create(new_schema) => create_sql(new_schema),
         Statement::Insert(_) | Statement::InsertSeveral(_) => {
             // `in_order` puts the key and the value into the order of the table's columns.
-            let row_text = |row: &Insert| schema.in_order(literal(&row.key), row.value.to_string()).join(",");
+            let row_text = |row: &Insert| schema.in_order(row.key.sql(), row.value.to_string()).join(",");
             let rows: Vec<String> = statement.inserts().iter().map(row_text).collect();
             let verb = if statement.inserts()[0].is_upsert { "UPSERT" } else { "INSERT" };
             format!("{verb} INTO {table} VALUES ({})", rows.join("), ("))
@@ -64,7 +64,7 @@ pub(crate) fn portable_sql(statement: &Statement, schema: &Schema, has_created_r
     let Schema { table, key, value, .. } = schema;
     match statement.inserts() {
         [row, ..] if row.is_upsert && has_created_rows => sql(statement, schema).replacen("UPSERT", "INSERT", 1),
-        [row] if row.is_upsert => format!("UPDATE {table} SET {value}={} WHERE {key}={}", row.value, literal(&row.key)),
+        [row] if row.is_upsert => format!("UPDATE {table} SET {value}={} WHERE {key}={}", row.value, row.key.sql()),
         [row, ..] if row.is_upsert => statement.to_string(),
         _ => sql(statement, schema),
     }
@@ -93,8 +93,8 @@ fn scan_sql(scan: &Scan, schema: &Schema) -> String {
 
 fn where_clause(Scan { keys, condition, .. }: &Scan, schema: &Schema) -> String {
     let range = match keys.single() {
-        Some(key) => format!("{}={}", schema.key, literal(key)),
-        None => format!("{} BETWEEN {} AND {}", schema.key, literal(&keys.low), literal(&keys.high)),
+        Some(key) => format!("{}={}", schema.key, key.sql()),
+        None => format!("{} BETWEEN {} AND {}", schema.key, keys.low.sql(), keys.high.sql()),
     };
     match condition {
         None if *keys == Keys::ALL => String::new(),
@@ -106,10 +106,6 @@ fn where_clause(Scan { keys, condition, .. }: &Scan, schema: &Schema) -> String 
         }
         Some(condition) => format!(" WHERE {range} AND ({})", with_column_names(condition, schema)),
     }
-}
-
-fn literal(key: &Value) -> String {
-    Spelling::Sql.literal(key)
 }
 
 /// Writes an expression with the names of the table's columns.

@@ -20,7 +20,8 @@ fn read(input: &[u8], options: Options<'_>) -> bool {
     };
     english(&sheet.describe(sheet.link_columns()));
     let mut places = HashSet::new();
-    assert!(sheet.submissions("").into_iter().all(|submission| places.insert(submission.place)), "rows share a line");
+    let submissions = sheet.submissions("", &mut Vec::new());
+    assert!(submissions.into_iter().all(|submission| places.insert(submission.place)), "rows share a line");
     true
 }
 

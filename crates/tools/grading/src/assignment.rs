@@ -72,15 +72,9 @@ impl Assignment {
         let notices = (&run as &dyn Session).setting_notices().into_iter().filter(|notice| notice.is_warning);
         let defects: Vec<Text> = awaited.chain(opened.notice.map(|notice| notice.text)).collect();
         let warnings = defects.iter().cloned().chain(notices.map(|notice| notice.text)).collect();
-        Ok(Self {
-            source: source.clone(),
-            until: criteria.until,
-            events: run.step().0,
-            defects,
-            warnings,
-            settings: Settings::new(run.setup()),
-            plan,
-        })
+        let events = run.step().0;
+        let settings = Settings::new(run.setup());
+        Ok(Self { source: source.clone(), until: criteria.until, events, defects, warnings, settings, plan })
     }
 
     /// Returns the initial settings that the assignment has with other parameters.

@@ -1,6 +1,6 @@
 //! The kinds of action that an assignment can allow.
 
-use consistory_kernel::{DiskOutcome, Edit};
+use consistory_kernel::{ChoiceEnum, DiskOutcome, Edit, choices};
 use consistory_scene::Text;
 use consistory_session::EditCommand;
 
@@ -31,37 +31,27 @@ pub enum Kind {
     Mutant,
 }
 
+choices! { Kind {
+    Client = "client", "grading.kind.client";
+    Network = "network", "grading.kind.network";
+    Message = "message", "grading.kind.message";
+    Node = "node", "grading.kind.node";
+    DiskLoss = "disk-loss", "grading.kind.disk-loss";
+    Clock = "clock", "grading.kind.clock";
+    Membership = "membership", "grading.kind.membership";
+    FaultInjection = "fault-injection", "grading.kind.fault-injection";
+    Protocol = "protocol", "grading.kind.protocol";
+    Parameter = "parameter", "grading.kind.parameter";
+    Mutant = "mutant", "grading.kind.mutant";
+} }
+
 impl Kind {
     /// All kinds.
-    pub const ALL: &[Self] = &[
-        Self::Client,
-        Self::Network,
-        Self::Message,
-        Self::Node,
-        Self::DiskLoss,
-        Self::Clock,
-        Self::Membership,
-        Self::FaultInjection,
-        Self::Protocol,
-        Self::Parameter,
-        Self::Mutant,
-    ];
+    pub const ALL: &[Self] = Self::VALUES;
 
     /// Returns the id, such as `disk-loss`.
     pub fn id(self) -> &'static str {
-        match self {
-            Self::Client => "client",
-            Self::Network => "network",
-            Self::Message => "message",
-            Self::Node => "node",
-            Self::DiskLoss => "disk-loss",
-            Self::Clock => "clock",
-            Self::Membership => "membership",
-            Self::FaultInjection => "fault-injection",
-            Self::Protocol => "protocol",
-            Self::Parameter => "parameter",
-            Self::Mutant => "mutant",
-        }
+        self.choice().name
     }
 
     /// Returns the kind with this id, in any letter case.
@@ -71,19 +61,7 @@ impl Kind {
 
     /// Returns a phrase that names the actions of this kind.
     pub fn title(self) -> Text {
-        Text::key(match self {
-            Self::Client => "grading.kind.client",
-            Self::Network => "grading.kind.network",
-            Self::Message => "grading.kind.message",
-            Self::Node => "grading.kind.node",
-            Self::DiskLoss => "grading.kind.disk-loss",
-            Self::Clock => "grading.kind.clock",
-            Self::Membership => "grading.kind.membership",
-            Self::FaultInjection => "grading.kind.fault-injection",
-            Self::Protocol => "grading.kind.protocol",
-            Self::Parameter => "grading.kind.parameter",
-            Self::Mutant => "grading.kind.mutant",
-        })
+        Text::key(self.choice().label)
     }
 
     /// Returns the kind of a command, or `None` for a statement, whose kind depends on its text.

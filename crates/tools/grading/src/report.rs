@@ -127,14 +127,6 @@ pub fn input_titles(rows: &[Row]) -> Vec<&str> {
     titles.filter(|title| seen.insert(*title)).collect()
 }
 
-/// Returns the header for [`Row::cells`]. An input column is renamed if the output has one with its title.
-pub(crate) fn header(count: usize, titles: &[&str]) -> Vec<String> {
-    let is_taken = |title: &str| COLUMNS.iter().any(|column| column.eq_ignore_ascii_case(title));
-    let input_titles =
-        titles.iter().map(|title| if is_taken(title) { format!("{title} (input)") } else { (*title).to_owned() });
-    COLUMNS.into_iter().take(count).map(str::to_owned).chain(input_titles).collect()
-}
-
 /// Formats the rows as CSV, with the input columns of these titles and optionally a byte-order mark.
 pub fn csv(rows: &[Row], titles: &[&str], has_bom: bool, render: Render<'_>) -> String {
     write_csv(table(rows, COLUMNS.len(), titles, false, render), has_bom)
@@ -145,7 +137,8 @@ pub fn csv_with_credit(rows: &[Row], titles: &[&str], has_bom: bool, render: Ren
     write_csv(table(rows, COLUMNS.len(), titles, true, render), has_bom)
 }
 
-/// Returns the [`header`] and each row's [cells](Row::cells), optionally with the column `credit`.
+/// Returns the header and each row's [cells](Row::cells), optionally with the column `credit`. An input column is
+/// renamed if the output has one with its title.
 pub fn table(
     rows: &[Row],
     count: usize,
@@ -153,12 +146,11 @@ pub fn table(
     has_credit: bool,
     render: Render<'_>,
 ) -> impl Iterator<Item = Vec<String>> {
-    let mut head = header(count, titles);
-    if has_credit {
-        for title in head.iter_mut().filter(|title| title.eq_ignore_ascii_case(CREDIT_TITLE)) {
-            title.push_str(" (input)");
-        }
-    }
+    let output_titles = || COLUMNS.into_iter().chain(has_credit.then_some(CREDIT_TITLE));
+    let is_taken = |title: &str| output_titles().any(|column| column.eq_ignore_ascii_case(title));
+    let input_title = |title: &&str| if is_taken(title) { format!("{title} (input)") } else { (*title).to_owned() };
+    let head: Vec<String> =
+        COLUMNS.into_iter().take(count).map(str::to_owned).chain(titles.iter().map(input_title)).collect();
     let body =
         rows.iter().map(move |row| (row.cells(count, titles, render), row.credit().map(rounded).unwrap_or_default()));
     std::iter::once((head, CREDIT_TITLE.to_owned())).chain(body).map(move |(mut cells, credit)| {

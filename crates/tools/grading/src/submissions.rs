@@ -113,13 +113,9 @@ impl Submission {
 }
 
 impl Sheet {
-    /// Returns a submission for each row. An empty file gives one that says so.
-    pub fn submissions(&self, file: &str) -> Vec<Submission> {
-        self.submissions_with_notes(file, &mut Vec::new())
-    }
-
-    /// Does the same as [`Self::submissions`], and adds notes on how the students were identified and what was skipped.
-    pub(crate) fn submissions_with_notes(&self, file: &str, notes: &mut Vec<Note>) -> Vec<Submission> {
+    /// Returns a submission for each row. An empty file gives one that says so. Adds notes on how the students were
+    /// identified and what was skipped.
+    pub fn submissions(&self, file: &str, notes: &mut Vec<Note>) -> Vec<Submission> {
         let file = self.place(file);
         if self.rows.is_empty() {
             let key = if self.header.is_some() { "grading.sheet.only-header" } else { "grading.sheet.empty" };
@@ -136,8 +132,9 @@ impl Sheet {
             self.is_column_uncertain().then(|| Arc::new(self.locate(self.describe(&self.link_columns))));
         let submissions = self.rows.iter().zip(all).map(|(row, student)| {
             let origin = if student.key().is_some() { origin.clone() } else { None };
-            let submission = submission(&file, self, row, &titles, &counters, Student { origin, ..student });
-            Submission { rival_columns: rival_columns.clone(), ..submission }
+            let student = Student { origin, ..student };
+            let submission = submission(&file, self, row, &counters);
+            Submission { titles: Arc::clone(&titles), rival_columns: rival_columns.clone(), student, ..submission }
         });
         submissions.collect()
     }
@@ -204,14 +201,8 @@ fn programs(sheet: &Sheet, row: &Row) -> Vec<Submitted> {
     columns.into_iter().flat_map(|column| Submitted::in_text(&row.cells[column])).collect()
 }
 
-fn submission(
-    file: &str,
-    sheet: &Sheet,
-    row: &Row,
-    titles: &Arc<[String]>,
-    counters: &[usize],
-    student: Student,
-) -> Submission {
+/// Returns what a row says about its submission, except for the student.
+fn submission(file: &str, sheet: &Sheet, row: &Row, counters: &[usize]) -> Submission {
     let graded = row.graded_cell(sheet);
     let link = row.cells.get(graded).unwrap_or_default();
     let others: Vec<usize> = row.answer_cells(sheet).into_iter().filter(|column| *column != graded).collect();
@@ -232,17 +223,13 @@ fn submission(
         !is_link_or_counter && !is_incidental(cell) && !is_placeholder(cell)
     };
     Submission {
-        place: format!("{file}:{}", row.line),
         name: name.join(", "),
         link: link.to_owned(),
-        source,
         programs: programs(sheet, row),
         assignment_links: if flaw == Some(&Flaw::Mismatch) { Vec::new() } else { hand_in_links(link) },
-        titles: Arc::clone(titles),
         cells: row.cells.clone(),
         details: row.plain_cells(sheet).filter(is_detail).map(|(column, _)| column).collect(),
         is_hidden: row.is_hidden,
-        rival_columns: None,
-        student,
+        ..Submission::new(format!("{file}:{}", row.line), "", source)
     }
 }

@@ -8,7 +8,7 @@ use crate::document::Fault;
 use crate::errors::{Engine, Result, about, limit, quote, unsupported};
 use crate::evidence::{has_rows, printed_level};
 use crate::placeholders;
-use crate::script::{SESSIONS_MAX, SETUP_CLIENT, Script, Statement};
+use crate::script::{SESSIONS_MAX, SESSIONS_MIN, SETUP_CLIENT, Script, Statement};
 use crate::source::Source;
 use crate::translate::{Translated, exactness, translate};
 use consistory_kernel::{ProcessId, Set};
@@ -19,8 +19,6 @@ use consistory_transactions::isolation::console::Schema;
 use consistory_transactions::isolation::language::{self, TableDefinition, Tables};
 use std::rc::Rc;
 
-/// The diagram has columns for at least this many sessions, even if the script uses fewer.
-const SESSIONS_MIN: u8 = 2;
 /// The greatest number of rows that a script inserts.
 const ROWS_MAX: usize = 1_000;
 const OTHER_SYNTAX: &str = "sql.note.other_syntax";
@@ -29,6 +27,15 @@ const OTHER_SYNTAX: &str = "sql.note.other_syntax";
 pub(crate) fn check(tables: &mut Tables, statement: &language::Statement, engine: Engine) -> Result<()> {
     tables.accept(statement).map_err(|refusal| engine.refused(&refusal, statement, tables))?;
     if statement.fits_in_scenario() { Ok(()) } else { Err(about("sql.too_long", statement)) }
+}
+
+/// Returns the tables that some statements define. The statements must have passed [`check`].
+pub(crate) fn tables_of<'a>(engine: Engine, statements: impl IntoIterator<Item = &'a language::Statement>) -> Tables {
+    let mut tables = Tables::new(engine == Engine::MySql);
+    for statement in statements.into_iter().filter(|statement| !statement.uses_rows()) {
+        let _ = tables.accept(statement);
+    }
+    tables
 }
 
 /// A script that is being assembled.
@@ -53,9 +60,8 @@ pub(crate) struct Assembly {
 impl Assembly {
     /// Starts with the default table `t(k, v)`, which the script's first `CREATE TABLE` replaces.
     pub(crate) fn new(engine: Engine) -> Self {
-        let mut tables = Tables::new(engine == Engine::MySql);
         let creation = language::Statement::Create(Schema::default().into());
-        tables.accept(&creation).expect("the default table is valid");
+        let tables = tables_of(engine, [&creation]);
         Self {
             engine,
             creations: vec![Statement::implied(SETUP_CLIENT, creation)],

@@ -74,7 +74,7 @@ impl Engine {
             Self::MySql => format!("ERROR 1146 (42S02): Table '{name}' doesn't exist"),
         };
         let known: Vec<String> = tables.definitions().map(outline).collect();
-        with_table("sql.unknown_table", message, &known.join(", "))
+        SessionError::new(text!("sql.unknown_table", message, table = known.join(", ")))
     }
 
     pub(crate) fn unknown_column(self, name: impl Display, table: &str) -> SessionError {
@@ -83,7 +83,7 @@ impl Engine {
             Self::Postgres => format!("ERROR: column \"{name}\" does not exist"),
             Self::MySql => format!("ERROR 1054 (42S22): Unknown column '{name}'"),
         };
-        with_table("sql.unknown_column", message, table)
+        SessionError::new(text!("sql.unknown_column", message, table = table.to_owned()))
     }
 
     /// Says why the database would refuse a statement.
@@ -122,11 +122,6 @@ impl Engine {
 fn outline(table: &TableDefinition) -> String {
     let columns: Vec<&str> = table.columns.iter().map(|column| &*column.name).collect();
     format!("{}({})", table.name, columns.join(", "))
-}
-
-/// Returns an error with the engine's `message`, and the [`outline`] of the relevant tables as a hint.
-fn with_table(key: &'static str, message: String, table: &str) -> SessionError {
-    SessionError::new(text!(key, message, table = table.to_owned()))
 }
 
 /// Shortens SQL for a message.

@@ -1,13 +1,13 @@
 //! Compares the output that was pasted with a statement with the simulation's result.
 
 use crate::errors::quote;
-use crate::orders::LEVELS;
 use crate::paste::{begins_record, changed_count, is_error, is_rule, selected_count, verbs_of_tag};
 use crate::results::{ConsoleEntry, Response, describe};
 use crate::script::Statement;
 use crate::translate::SYSTEM_COLUMNS;
+use consistory_kernel::ChoiceEnum;
 use consistory_scene::{Arg, Text, text};
-use consistory_transactions::isolation::language;
+use consistory_transactions::isolation::language::{self, Level};
 
 /// How a statement has ended on the server.
 enum Printed<'a> {
@@ -168,7 +168,7 @@ pub(crate) fn has_rows(printed: &str) -> bool {
 /// Returns the last isolation level in a statement's output, as a value of the parameter `level`.
 pub(crate) fn printed_level(printed: &str) -> Option<&'static str> {
     let text = printed.to_ascii_lowercase().replace(' ', "-");
-    let found = LEVELS.into_iter().filter_map(|level| Some((text.rfind(level)?, level)));
+    let found = Level::CHOICES.iter().filter_map(|level| Some((text.rfind(level.name)?, level.name)));
     found.max().map(|(_, level)| level).filter(|_| text.contains("isolation"))
 }
 

@@ -4,24 +4,14 @@
 use crate::blocks::Blocks;
 use crate::errors::{Engine, Result};
 use crate::script::{INTERVAL, Script, Statement, final_wait_for};
-use consistory_kernel::{AnyWorld, Edit, Journal, Moment, Opaque, ProcessId};
+use consistory_kernel::{AnyWorld, Choice, ChoiceEnum, Edit, Journal, Moment, Opaque, ProcessId};
 use consistory_scene::{Text, text};
 use consistory_session::{Overrides, SessionError};
 use consistory_transactions::isolation::console::{Console, Trouble};
-use consistory_transactions::isolation::language::{self, Query};
+use consistory_transactions::isolation::language::{self, Level, Query};
 
 /// The greatest number of orders that are tried. Three transactions of four statements have 34,650.
 const ORDERS_MAX: usize = 50_000;
-
-/// The levels, as values of the parameter `level`. `PostgreSQL` lacks the first.
-pub(crate) const LEVELS: [&str; 4] = ["read-uncommitted", "read-committed", "repeatable-read", "serializable"];
-/// The translation key of the name of each of the [`LEVELS`].
-const LEVEL_NAMES: [&str; 4] = [
-    "isolation.level.read_uncommitted",
-    "isolation.level.read_committed",
-    "isolation.level.repeatable_read",
-    "isolation.level.serializable",
-];
 
 /// The orders that have one kind of trouble.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -58,8 +48,8 @@ pub struct LevelResult {
 impl LevelResult {
     /// Returns the name of the level.
     pub fn name(&self) -> Text {
-        let position = LEVELS.iter().position(|level| *level == self.level).unwrap_or(0);
-        Text::key(LEVEL_NAMES[position])
+        let choice = Level::CHOICES.iter().find(|choice| choice.name == self.level);
+        Text::key(choice.unwrap_or(&Level::CHOICES[0]).label)
     }
 }
 
@@ -133,7 +123,9 @@ impl Orders {
         }
         let too_many = || SessionError::new(text!("sql.orders.too_many", most = ORDERS_MAX));
         let total = interleavings(sessions.iter().map(Vec::len)).ok_or_else(too_many)?;
-        let levels = if script.engine == Engine::Postgres { &LEVELS[1..] } else { &LEVELS[..] };
+        // `PostgreSQL` lacks the first level.
+        let levels = if script.engine == Engine::Postgres { &Level::CHOICES[1..] } else { Level::CHOICES };
+        let untried = |level: &Choice| LevelResult { level: level.name, tried: 0, findings: Default::default() };
         Ok(Self {
             setup: Script { statements: Vec::new(), ..script.clone() },
             overrides: Overrides { until: None, ..overrides.clone() },
@@ -141,7 +133,7 @@ impl Orders {
             operations: Vec::new(),
             total,
             has_added_commit: statements.len() > count_without_commits,
-            results: levels.iter().map(|level| LevelResult { level, tried: 0, findings: Default::default() }).collect(),
+            results: levels.iter().map(untried).collect(),
             started: 0,
             pending: Vec::new(),
         })

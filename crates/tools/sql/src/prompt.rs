@@ -1,7 +1,7 @@
 //! The SQL prompt at which a user types statements into an open run. This module turns the input into edits, decides
 //! how far the run then advances, and keeps the history of inputs.
 
-use crate::assembly::check;
+use crate::assembly::{check, tables_of};
 use crate::blocks::Blocks;
 use crate::document::Document;
 use crate::editor::pasting::{defines_tables, statements_of, verbs};
@@ -10,12 +10,12 @@ use crate::editor::settings::engine_of;
 use crate::editor::{Worksheet, has_several_sessions};
 use crate::errors::{Engine, Result, about};
 use crate::paste::split;
-use crate::results::{Console, console};
+use crate::results::console;
 use crate::script::INTERVAL;
 use crate::translate::{Translated, exactness, translate};
 use consistory_kernel::{MS, ProcessId, Time};
 use consistory_session::{EditCommand, LiveRun, Session};
-use consistory_transactions::isolation::language::{Statement, Tables};
+use consistory_transactions::isolation::language::Statement;
 
 /// The longest time that the run advances to wait for a statement's result.
 const WAIT_MAX: Time = 1_000 * MS;
@@ -29,16 +29,6 @@ pub enum Submission {
     Statements(Vec<EditCommand>),
     /// Run this script instead: the input defines a table, or is more than statements for the open run.
     Script(Worksheet),
-}
-
-/// Returns the definitions of the open run's tables.
-fn tables(console: Console<'_>, engine: Engine) -> Tables {
-    let mut tables = Tables::new(engine == Engine::MySql);
-    for creation in console.setup().iter().filter(|statement| !statement.uses_rows()) {
-        // This cannot fail, because the run has already accepted the statement.
-        let _ = tables.accept(creation);
-    }
-    tables
 }
 
 /// Reads what was entered at a client's prompt. If any statement is refused, none is sent.
@@ -72,7 +62,7 @@ fn edits(run: &LiveRun, client: ProcessId, text: &str) -> Result<Vec<EditCommand
     let console = console(run)?;
     let engine = engine_of(run);
     let sources = split(text, engine)?;
-    let mut tables = tables(console, engine);
+    let mut tables = tables_of(engine, &console.setup());
     let clients: Vec<ProcessId> = run.scene().clients.iter().map(|client| client.id).collect();
     let clients_in_transaction = clients.iter().copied().filter(|id| console.is_in_transaction(*id));
     let mut blocks = Blocks::new(engine, clients_in_transaction);
@@ -84,7 +74,8 @@ fn edits(run: &LiveRun, client: ProcessId, text: &str) -> Result<Vec<EditCommand
         if !clients.contains(&client) {
             return Err(source.locate(about("sql.no_session", format!("T{}", client.0))));
         }
-        let Translated::Statement(statement) = translate(source, engine, &tables, &mut Vec::new())? else {
+        let translated = translate(source, engine, &tables, &mut Vec::new()).map_err(|error| source.locate(error))?;
+        let Translated::Statement(statement) = translated else {
             return Err(source.locate(about("sql.unsupported_statement", source.text())));
         };
         check(&mut tables, &statement, engine).map_err(|error| source.locate(error))?;

@@ -4,8 +4,7 @@ use crate::errors::Result;
 use consistory_kernel::Time;
 use consistory_scene::{Text, text};
 use consistory_session::{Command, Session, SessionError};
-pub use consistory_transactions::isolation::console::{Access, Trouble};
-pub use consistory_transactions::isolation::console::{Caveat, Console, ConsoleEntry, Response};
+pub use consistory_transactions::isolation::console::{Access, Caveat, Console, ConsoleEntry, Response, Trouble};
 
 /// The id of the protocol that runs SQL.
 pub const PROTOCOL: &str = consistory_transactions::isolation::LISTING.id;

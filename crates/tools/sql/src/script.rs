@@ -13,6 +13,8 @@ use consistory_session::words::args::plain;
 use consistory_session::{Command, LiveRun, Opened, Overrides, Session, SessionError, open_run};
 use consistory_transactions::isolation::language::{self, Verb};
 
+/// The diagram and the editor have columns for at least this many sessions, even if the script uses fewer.
+pub(crate) const SESSIONS_MIN: u8 = 2;
 /// The greatest number of sessions for which the diagram has columns.
 pub(crate) const SESSIONS_MAX: u8 = 4;
 /// The time between statements. A round trip takes 2 ms, so a session that has just been unblocked can run nine queued
@@ -51,14 +53,9 @@ impl Statement {
     }
 
     pub(crate) fn written(source: &Source, client: ProcessId, typed: language::Statement, notes: Vec<Text>) -> Self {
-        Self {
-            line: source.line().try_into().ok(),
-            origin: source.origin,
-            text: source.text(),
-            notes,
-            printed: source.printed.clone(),
-            ..Self::implied(client, typed)
-        }
+        let line = source.line().try_into().ok();
+        let printed = source.printed.clone();
+        Self { line, origin: source.origin, text: source.text(), notes, printed, ..Self::implied(client, typed) }
     }
 
     /// Returns whether it sets an isolation level or `autocommit`.

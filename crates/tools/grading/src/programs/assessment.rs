@@ -69,14 +69,8 @@ impl Assessment {
         let key = if self.is_undecided() { "grading.program.no-verdict" } else { "grading.program.failed" };
         let stage = Arg::Word(self.challenge.stage_title(stage).expect("every stage has a title"));
         let (number, total) = (self.stages_passed() + 1, self.baseline.stages);
-        Some(text!(
-            key,
-            number,
-            total,
-            stage,
-            seed = plain(trial.options().seed()),
-            reason = &trial.failure.as_ref()?.text
-        ))
+        let reason = &trial.failure.as_ref()?.text;
+        Some(text!(key, number, total, stage, seed = plain(trial.options().seed()), reason))
     }
 
     /// Returns whether some stages have passed, but not all. Only then does the credit depend on the baseline.

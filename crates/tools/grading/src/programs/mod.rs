@@ -57,7 +57,13 @@ struct Part {
 impl<'a> Grading<'a> {
     /// Finds the submission's program for each challenge, but does not run the programs yet.
     pub fn new(challenges: &[&'static Challenge], submission: &'a Submission, load: Load<'_>) -> Self {
-        Self { submission, parts: parts(challenges, submission, load) }
+        let part = |(challenge, source): (&'static Challenge, Option<String>)| {
+            let assessment = source.map(|source| Assessment::new(challenge, &source, load)).transpose()?;
+            Ok(Part { challenge, assessment })
+        };
+        let sources = submitted::sources(challenges, submission);
+        let parts = sources.and_then(|sources| challenges.iter().copied().zip(sources).map(part).collect());
+        Self { submission, parts }
     }
 
     /// Works until `is_due` says that time is up. Returns the row once all programs have been tested.
@@ -116,19 +122,6 @@ impl Part {
         };
         Some(in_challenge(self.challenge.title, reason))
     }
-}
-
-fn parts(
-    challenges: &[&'static Challenge],
-    submission: &Submission,
-    load: Load<'_>,
-) -> Result<Vec<Part>, SessionError> {
-    let mut parts = Vec::new();
-    for (challenge, source) in challenges.iter().copied().zip(submitted::sources(challenges, submission)?) {
-        let assessment = source.map(|source| Assessment::new(challenge, &source, load)).transpose()?;
-        parts.push(Part { challenge, assessment });
-    }
-    Ok(parts)
 }
 
 /// Combines the results of all challenges. Each stage of a challenge counts as one goal.

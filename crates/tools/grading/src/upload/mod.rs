@@ -167,7 +167,7 @@ impl Lists {
         let mut submissions = Vec::new();
         for sheet in &mut self.sheets {
             sheet.choose_students(options)?;
-            submissions.extend(sheet.submissions_with_notes(name, &mut self.notes));
+            submissions.extend(sheet.submissions(name, &mut self.notes));
         }
         let upload = Upload::new(name, submissions, self.notes);
         let mut sheets = self.sheets.into_iter();

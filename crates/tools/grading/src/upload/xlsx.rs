@@ -29,6 +29,7 @@ struct Package<'a, 'b> {
 }
 
 /// The targets that one part refers to.
+#[derive(Default)]
 struct Relationships {
     /// The folder of that part, with a final slash.
     folder: String,
@@ -130,8 +131,7 @@ impl Package<'_, '_> {
     fn relationships(&mut self, path: &str, budget: &mut Budget) -> Result<Relationships, SheetError> {
         let file_start = path.rfind('/').map_or(0, |slash| slash + 1);
         let (folder, file) = path.split_at(file_start);
-        let mut relationships =
-            Relationships { folder: folder.to_owned(), by_id: HashMap::new(), by_type: HashMap::new() };
+        let mut relationships = Relationships { folder: folder.to_owned(), ..Relationships::default() };
         self.walk(&format!("{folder}_rels/{file}.rels"), |node| {
             if let Node::Start("Relationship", tag) = node
                 && let Some(target) = tag.get("Target")

@@ -12,11 +12,8 @@ pub use pasting::has_several_sessions;
 
 use crate::document::{Document, Line};
 use crate::errors::Engine;
-use crate::script::SESSIONS_MAX;
+use crate::script::{SESSIONS_MAX, SESSIONS_MIN};
 use std::ops::RangeInclusive;
-
-/// The editor has columns for at least this many sessions.
-const SESSIONS_MIN: u8 = 2;
 
 /// A script as the user has typed it, whether or not it can run. Methods ignore an index that is out of range.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -114,7 +114,7 @@ impl ScriptOutcome {
         let setup_rows = report.rows.iter().filter(|row| row.line.is_none());
         let setup_contradictions = setup_rows.filter_map(|row| row.contradiction.clone()).collect();
         let (script, responses) = (Ok(script), responses_of(&run));
-        run.attach(worksheet.attachment_for_own(&run));
+        run.attach(worksheet.attachment(&run, true));
         Ok((Self { script, lines, setup_contradictions, notes, proposal: String::new(), responses }, run))
     }
 

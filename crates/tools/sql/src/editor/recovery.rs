@@ -76,17 +76,13 @@ impl Worksheet {
         worksheet
     }
 
-    /// Returns the attachment for a run of this worksheet.
-    pub(super) fn attachment_for_own(&self, run: &LiveRun) -> String {
-        self.attachment(run, true)
-    }
-
     /// Returns the attachment for another run, which stays on the screen while this worksheet cannot run.
     pub fn attachment_for_other(&self, run: &LiveRun) -> String {
         self.attachment(run, false)
     }
 
-    fn attachment(&self, run: &LiveRun, has_run: bool) -> String {
+    /// Returns the attachment for a run. `has_run` says whether that is a run of this worksheet.
+    pub(super) fn attachment(&self, run: &LiveRun, has_run: bool) -> String {
         let sent = sent(run);
         format!("{} {} {has_run} {}", sent.len(), digest_of(&sent), self.encode())
     }

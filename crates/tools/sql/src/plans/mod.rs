@@ -7,7 +7,8 @@
 mod hint;
 mod outcome;
 
-use crate::errors::{Engine, Result, quote};
+use crate::assembly::tables_of;
+use crate::errors::{Result, quote};
 use crate::report::Report;
 use crate::results::console;
 use crate::script::Script;
@@ -15,7 +16,7 @@ use consistory_kernel::Map;
 use consistory_scene::{Text, text};
 use consistory_session::words::args::plain;
 use consistory_session::{Command, Overrides, Session};
-use consistory_transactions::isolation::language::{self, Level, Name, Tables};
+use consistory_transactions::isolation::language::{self, Level, Name};
 use outcome::{Outcomes, PlanOutcome};
 
 /// The greatest number of plans that are tried, each in one replay.
@@ -141,11 +142,7 @@ fn strictest_level(script: &Script, overrides: &Overrides) -> Level {
 
 /// Returns the positions of the statements that could have another plan, judging by the tables alone.
 fn doubtful_statements(script: &Script, level: Level) -> Vec<usize> {
-    let mut tables = Tables::new(script.engine == Engine::MySql);
-    for statement in script.all_statements().filter(|statement| !statement.typed.uses_rows()) {
-        // The script has been read, so its definitions are valid.
-        tables.accept(&statement.typed).ok();
-    }
+    let tables = tables_of(script.engine, script.all_statements().map(|statement| &statement.typed));
     let is_doubtful = |position: &usize| {
         let statement = &script.statements[*position].typed;
         statement.uses_rows() && tables.may_have_other_plans(statement, level)

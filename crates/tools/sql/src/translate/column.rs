@@ -5,7 +5,7 @@ use super::name;
 use super::table::{Addition, optional_name, require_plain};
 use crate::errors::{Engine, Result, about, unsupported};
 use consistory_transactions::isolation::language::{
-    ColumnDefinition, ColumnType, Expression, Function, Generation, IndexDefinition, IndexKind, TableDefinition, Value,
+    ColumnDefinition, ColumnType, Expression, Function, Generation, IndexDefinition, IndexKind, Value,
 };
 use sqlparser::ast::{ColumnDef, ColumnOption, ColumnOptionDef, DataType, EnumMember, GeneratedAs};
 
@@ -100,17 +100,10 @@ fn declared_type(data_type: &DataType, stored: ColumnType, collation: &str, engi
     }
 }
 
-/// Reads the columns of a table, and collects the indexes and constraints among their options.
-pub(super) struct Reader<'a> {
-    pub(super) engine: Engine,
-    pub(super) table: &'a mut TableDefinition,
-    /// Collects the indexes and constraints that will be added to the table.
-    pub(super) addition: &'a mut Addition,
-}
-
-impl Reader<'_> {
+impl Addition {
+    /// Reads a column, and collects the indexes and constraints among its options.
     /// `table_collation` is the table's collation or character set, or else empty.
-    pub(super) fn read(&mut self, written: &ColumnDef, table_collation: &str) -> Result<ColumnDefinition> {
+    pub(super) fn read_column(&mut self, written: &ColumnDef, table_collation: &str) -> Result<ColumnDefinition> {
         let text = written.data_type.to_string().to_ascii_lowercase();
         let base = text.split(['(', ' ']).next().unwrap_or_default();
         let column_type =
@@ -147,13 +140,13 @@ impl Reader<'_> {
 
     fn add_index(&mut self, column: &ColumnDefinition, option: Option<&ColumnOptionDef>, kind: IndexKind) {
         let name = optional_name(option.and_then(|option| option.name.as_ref()));
-        self.addition.indexes.push(IndexDefinition { name, kind, columns: vec![column.name.clone()] });
+        self.indexes.push(IndexDefinition { name, kind, columns: vec![column.name.clone()] });
     }
 
     fn read_option(&mut self, option: &ColumnOptionDef, column: &mut ColumnDefinition) -> Result<()> {
-        let scope = Scope::new(self.engine, &self.table.name);
+        let scope = Scope::new(self.engine, &self.table);
         match &option.option {
-            // `read` has applied the collation.
+            // `read_column` has applied the collation.
             ColumnOption::Null
             | ColumnOption::Comment(_)
             | ColumnOption::CharacterSet(_)
@@ -169,7 +162,7 @@ impl Reader<'_> {
                 require_plain(option)?;
                 self.add_index(column, Some(option), IndexKind::Unique);
             }
-            ColumnOption::Check(check) => self.addition.add_check(option.name.as_ref(), check, self.engine)?,
+            ColumnOption::Check(check) => self.add_check(option.name.as_ref(), check)?,
             ColumnOption::OnUpdate(value) if matches!(scope.expression(value)?, Expression::Call(Function::Now, _)) => {
                 column.has_update_time = true;
             }

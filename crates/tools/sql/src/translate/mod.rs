@@ -44,10 +44,6 @@ pub(crate) enum Translated {
 /// constraint that `ON CONFLICT` names. `notes` gets what the user should know about how the simulated statement
 /// differs from one on a real server.
 pub(crate) fn translate(source: &Source, engine: Engine, tables: &Tables, notes: &mut Vec<Text>) -> Result<Translated> {
-    translate_unlocated(source, engine, tables, notes).map_err(|error| source.locate(error))
-}
-
-fn translate_unlocated(source: &Source, engine: Engine, tables: &Tables, notes: &mut Vec<Text>) -> Result<Translated> {
     let words = &tokens::Words::of(source);
     tokens::refuse_executable_comments(source, engine)?;
     if let Some(translated) = session::translate(words, source, engine, tables)? {
@@ -62,7 +58,7 @@ fn translate_unlocated(source: &Source, engine: Engine, tables: &Tables, notes: 
     }
     let query = match tokens::parse(source, words, engine)? {
         ast::Statement::CreateTable(create) => return table::create(&create, engine).map(Translated::Create),
-        ast::Statement::CreateIndex(index) => return table::index(&index).map(Translated::Add),
+        ast::Statement::CreateIndex(index) => return table::index(&index, engine).map(Translated::Add),
         ast::Statement::AlterTable(alter) => return table::alteration(&alter, engine).map(Translated::Add),
         ast::Statement::Drop { object_type: ObjectType::Table, names, .. } => {
             return names.iter().map(name).collect::<Result<_>>().map(Translated::Drop);

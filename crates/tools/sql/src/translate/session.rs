@@ -5,6 +5,7 @@ use super::column::is_usual_collation;
 use super::tokens::{CLOCKS, Words};
 use crate::errors::{Engine, Result, about, unsupported};
 use crate::source::Source;
+use consistory_kernel::ChoiceEnum;
 use consistory_transactions::isolation::language::{Level, Scope, Statement, Tables};
 use sqlparser::ast::{self, Set, TransactionAccessMode, TransactionIsolationLevel, TransactionMode};
 
@@ -54,12 +55,6 @@ const HARMLESS_FUNCTIONS: [&str; 12] = [
 const MYSQL_TIMEOUT: &str = "innodb_lock_wait_timeout";
 /// The variables that limit a wait for a lock.
 const TIMEOUTS: [&str; 3] = [MYSQL_TIMEOUT, "lock_timeout", "statement_timeout"];
-const LEVELS: [(&str, Level); 4] = [
-    ("read uncommitted", Level::ReadUncommitted),
-    ("read committed", Level::ReadCommitted),
-    ("repeatable read", Level::RepeatableRead),
-    ("serializable", Level::Serializable),
-];
 
 /// Translates the statements that need no parser.
 pub(super) fn translate(words: &Words, source: &Source, engine: Engine, tables: &Tables) -> Result<Option<Translated>> {
@@ -186,7 +181,7 @@ fn variable_assignment(text: &str, engine: Engine) -> Result<Option<Statement>> 
         _ => return Ok(None),
     };
     let value = value.strip_prefix(&["to"]).unwrap_or(value).join(" ");
-    let level = LEVELS.iter().find(|(name, _)| *name == value).map(|(_, level)| *level);
+    let level = Level::VALUES.iter().copied().find(|level| level.choice().name.replace('-', " ") == value);
     let scope = match (name, engine) {
         ("autocommit", Engine::Postgres) => return Err(about("sql.no_autocommit", text)),
         ("autocommit", Engine::MySql) => {

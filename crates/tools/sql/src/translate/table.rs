@@ -1,7 +1,7 @@
 //! Translates `CREATE TABLE`, and the indexes and constraints that are added to a table.
 
 use super::expression::Scope;
-use super::{column, listed, name};
+use super::{listed, name};
 use crate::errors::{Engine, Result, require_only, unsupported};
 use consistory_transactions::isolation::language::{
     CheckDefinition, IndexDefinition, IndexKind, Name, TableDefinition,
@@ -30,14 +30,15 @@ const SPECIAL_INDEX_PHRASES: [&str; 8] =
 
 /// The indexes and constraints that a statement adds to a table.
 pub(crate) struct Addition {
+    pub(super) engine: Engine,
     pub(crate) table: Name,
     pub(crate) indexes: Vec<IndexDefinition>,
     pub(crate) checks: Vec<CheckDefinition>,
 }
 
 impl Addition {
-    pub(super) fn new(table: Name) -> Self {
-        Self { table, indexes: Vec::new(), checks: Vec::new() }
+    pub(super) fn new(engine: Engine, table: Name) -> Self {
+        Self { engine, table, indexes: Vec::new(), checks: Vec::new() }
     }
 
     /// Returns whether existing rows could violate what is added.
@@ -50,23 +51,23 @@ impl Addition {
         table.checks.extend(self.checks);
     }
 
-    pub(super) fn add_check(&mut self, name: Option<&Ident>, check: &CheckConstraint, engine: Engine) -> Result<()> {
+    pub(super) fn add_check(&mut self, name: Option<&Ident>, check: &CheckConstraint) -> Result<()> {
         // A check is enforced unless it says `NOT ENFORCED`.
         if check.enforced.unwrap_or(true) {
-            let condition = Scope::new(engine, &self.table).expression(&check.expr)?;
+            let condition = Scope::new(self.engine, &self.table).expression(&check.expr)?;
             self.checks.push(CheckDefinition { name: optional_name(name.or(check.name.as_ref())), condition });
         }
         Ok(())
     }
 
-    fn add(&mut self, constraint: &TableConstraint, engine: Engine) -> Result<()> {
+    fn add(&mut self, constraint: &TableConstraint) -> Result<()> {
         let (name, kind, columns) = match constraint {
             TableConstraint::PrimaryKey(key) => (key.name.as_ref(), IndexKind::Primary, &key.columns),
             TableConstraint::Unique(key) => {
                 (key.index_name.as_ref().or(key.name.as_ref()), IndexKind::Unique, &key.columns)
             }
             TableConstraint::Index(key) => (key.name.as_ref(), IndexKind::Plain, &key.columns),
-            TableConstraint::Check(check) => return self.add_check(None, check, engine),
+            TableConstraint::Check(check) => return self.add_check(None, check),
             _ => return Err(unsupported(constraint)),
         };
         require_plain(constraint)?;
@@ -109,13 +110,11 @@ pub(super) fn create(create: &CreateTable, engine: Engine) -> Result<TableDefini
     require_only(create, &supported)?;
     let mut table = TableDefinition::new(name(&create.name)?);
     let collation = read_options(&table_options.to_string(), &mut table)?;
-    let mut addition = Addition::new(table.name.clone());
+    let mut addition = Addition::new(engine, table.name.clone());
     for definition in columns {
-        let column =
-            column::Reader { engine, table: &mut table, addition: &mut addition }.read(definition, &collation)?;
-        table.columns.push(column);
+        table.columns.push(addition.read_column(definition, &collation)?);
     }
-    constraints.iter().try_for_each(|constraint| addition.add(constraint, engine))?;
+    constraints.iter().try_for_each(|constraint| addition.add(constraint))?;
     addition.apply(&mut table);
     Ok(table)
 }
@@ -149,19 +148,19 @@ fn read_options(options: &str, table: &mut TableDefinition) -> Result<String> {
     Ok(collation)
 }
 
-pub(super) fn index(index: &CreateIndex) -> Result<Addition> {
+pub(super) fn index(index: &CreateIndex, engine: Engine) -> Result<Addition> {
     require_plain(index)?;
     let kind = if index.unique { IndexKind::Unique } else { IndexKind::Plain };
     let index_name = index.name.as_ref().map(name).transpose()?;
     let definition = IndexDefinition { name: index_name, kind, columns: index_columns(&index.columns)? };
-    Ok(Addition { indexes: vec![definition], ..Addition::new(name(&index.table_name)?) })
+    Ok(Addition { indexes: vec![definition], ..Addition::new(engine, name(&index.table_name)?) })
 }
 
 pub(super) fn alteration(alter: &AlterTable, engine: Engine) -> Result<Addition> {
-    let mut addition = Addition::new(name(&alter.name)?);
+    let mut addition = Addition::new(engine, name(&alter.name)?);
     for operation in &alter.operations {
         match operation {
-            AlterTableOperation::AddConstraint { constraint, not_valid: false } => addition.add(constraint, engine)?,
+            AlterTableOperation::AddConstraint { constraint, not_valid: false } => addition.add(constraint)?,
             AlterTableOperation::OwnerTo { .. } => {}
             _ => return Err(unsupported(operation)),
         }

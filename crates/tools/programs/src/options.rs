@@ -112,20 +112,28 @@ pub(crate) enum Nemesis {
     Scripted(Schedule),
 }
 
-const NEMESES: [(&str, Nemesis); 12] = [
-    ("partition", Nemesis::Partition),
-    ("kill", Nemesis::Kill),
-    ("isolate", Nemesis::Isolate),
-    ("failover", Nemesis::Failover),
-    ("two-candidates", Nemesis::Scripted(Schedule::TwoCandidates)),
-    ("voter-restart", Nemesis::Scripted(Schedule::VoterRestart)),
-    ("late-append", Nemesis::Scripted(Schedule::LateAppend)),
-    ("figure-8", Nemesis::Scripted(Schedule::Figure8)),
-    ("shorter-log", Nemesis::Scripted(Schedule::ShorterLog)),
-    ("split-vote", Nemesis::Scripted(Schedule::SplitVote)),
-    ("catch-up", Nemesis::Scripted(Schedule::CatchUp)),
-    ("second-term", Nemesis::Scripted(Schedule::SecondTerm)),
+/// Each fault with its name in the option `nemesis`, and the translation key of its title.
+const NEMESES: [(&str, Nemesis, &str); 12] = [
+    ("partition", Nemesis::Partition, "program.nemesis.partition"),
+    ("kill", Nemesis::Kill, "program.nemesis.kill"),
+    ("isolate", Nemesis::Isolate, "program.nemesis.isolate"),
+    ("failover", Nemesis::Failover, "program.nemesis.failover"),
+    ("two-candidates", Nemesis::Scripted(Schedule::TwoCandidates), "program.nemesis.two-candidates"),
+    ("voter-restart", Nemesis::Scripted(Schedule::VoterRestart), "program.nemesis.voter-restart"),
+    ("late-append", Nemesis::Scripted(Schedule::LateAppend), "program.nemesis.late-append"),
+    ("figure-8", Nemesis::Scripted(Schedule::Figure8), "program.nemesis.figure-8"),
+    ("shorter-log", Nemesis::Scripted(Schedule::ShorterLog), "program.nemesis.shorter-log"),
+    ("split-vote", Nemesis::Scripted(Schedule::SplitVote), "program.nemesis.split-vote"),
+    ("catch-up", Nemesis::Scripted(Schedule::CatchUp), "program.nemesis.catch-up"),
+    ("second-term", Nemesis::Scripted(Schedule::SecondTerm), "program.nemesis.second-term"),
 ];
+
+impl Nemesis {
+    pub(crate) fn title(self) -> Text {
+        let (.., key) = NEMESES.into_iter().find(|(_, nemesis, _)| *nemesis == self).expect("every fault is listed");
+        Text::key(key)
+    }
+}
 
 impl Options {
     /// Returns the defaults for a workload.
@@ -345,9 +353,10 @@ impl Reader {
     }
 
     fn nemeses(&mut self) -> Read<Vec<Nemesis>> {
-        let nemesis = |name: &str| NEMESES.into_iter().find(|(known, _)| *known == name.trim()).map(|(_, found)| found);
+        let nemesis =
+            |name: &str| NEMESES.into_iter().find_map(|(known, found, _)| (known == name.trim()).then_some(found));
         let list = |text: &str| text.split(',').filter(|name| *name != "none").map(nemesis).collect();
-        self.take("nemesis", &(NEMESES.map(|(name, _)| name).join(", ") + ", none"), list)
+        self.take("nemesis", &(NEMESES.map(|(name, ..)| name).join(", ") + ", none"), list)
     }
 }
 

@@ -44,7 +44,7 @@ impl Goal {
         match self.proof {
             // `has_elected` sees a leader only if the program reports its nodes' roles, which is optional. Passing the
             // first stage therefore counts as proof too.
-            Proof::Leader => test.has_elected() || test.has_passed_stage(0),
+            Proof::Leader => test.has_elected || test.has_passed_stage(0),
             Proof::Stages(stages) => stages.iter().all(|stage| test.has_passed_stage(*stage)),
         }
     }

@@ -54,11 +54,6 @@ impl Message {
         serde_json::from_str(&self.text).map(|envelope: Envelope<'_>| envelope.body).unwrap_or_default()
     }
 
-    /// Returns whether it is an error without an integer as its code.
-    pub(crate) fn lacks_code(&self) -> bool {
-        &*self.name == "error" && field::<i64>(&self.fields(), "code").is_none()
-    }
-
     /// Returns the name under which its `type` is shown.
     pub(crate) fn short_name(&self) -> String {
         if self.name.is_empty() { "…".to_owned() } else { abridged(&self.name, 24) }

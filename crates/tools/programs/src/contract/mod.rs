@@ -15,7 +15,7 @@ pub(crate) use label::HEADER;
 pub(crate) use log::{LogOp, Offsets, records};
 pub use message::LINE_BYTES_MAX;
 pub(crate) use message::{Message, abridged, envelope, with_id};
-pub(crate) use operation::{Op, ResponseError};
+pub(crate) use operation::Op;
 pub(crate) use scan::Scan;
 pub(crate) use services::{SERVICES, Services};
 pub(crate) use transaction::{Access, Transaction};

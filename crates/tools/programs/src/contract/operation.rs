@@ -6,6 +6,8 @@ use super::log::{LogOp, Positions};
 use super::message::{Message, abridged, field, value};
 use super::transaction::Transaction;
 use super::workload::Workload;
+use crate::options::{Options, Version};
+use crate::script::{Fault, FaultKind};
 use Op::{Add, AddElement, Broadcast, Log, Subtract, Write};
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{Operation, RequestError};
@@ -44,14 +46,6 @@ pub(crate) enum Op {
     Subtract(u32),
     Log(LogOp),
     Txn(Transaction),
-}
-
-/// Why a client cannot accept a response.
-pub(crate) enum ResponseError {
-    /// It has the wrong type, or a field is missing or has the wrong form.
-    Malformed(Text),
-    /// It is not a result of the requested transaction.
-    Transaction(Text),
 }
 
 impl Op {
@@ -149,22 +143,20 @@ impl Op {
     }
 
     /// Reads a response. The outer error says why the response is invalid. The inner error is a valid `error` response.
-    pub(crate) fn result(
-        &self,
-        workload: Workload,
-        response: &Message,
-    ) -> Result<Result<Value, RequestError>, ResponseError> {
+    pub(crate) fn result(&self, options: &Options, response: &Message) -> Result<Result<Value, RequestError>, Fault> {
+        let workload = options.workload;
         let fields = response.fields();
-        let lacks = |key, name: &str| ResponseError::Malformed(response.error(key).with("field", plain(name)));
+        let malformed = |text| Fault { kind: FaultKind::MalformedResponse, text, line: response.line };
+        let lacks = |key, name: &str| malformed(response.error(key).with("field", plain(name)));
         let integer = |name| field::<i64>(&fields, name).ok_or_else(|| lacks("program.error.integer", name));
         let any_value =
             |name| fields.get(name).copied().and_then(value).ok_or_else(|| lacks("program.error.field", name));
         if &*response.name == "error" {
-            return Ok(self.error(integer("code")?));
+            let code = if options.version < Version::Third { Some(integer("code")?) } else { field(&fields, "code") };
+            return Ok(self.error(code));
         }
         if response.name.strip_suffix("_ok") != Some(self.name()) {
-            let text = response.error("program.error.type").with("request", plain(self.name()));
-            return Err(ResponseError::Malformed(text));
+            return Err(malformed(response.error("program.error.type").with("request", plain(self.name()))));
         }
         Ok(Ok(match (self, workload) {
             (Self::Echo(_), _) => any_value("echo")?,
@@ -173,9 +165,9 @@ impl Op {
             (Self::Broadcast(_) | Self::Add(_) | Self::Subtract(_) | Self::AddElement(_) | Self::Write { .. }, _) => {
                 Value::Nil
             }
-            (Self::Log(op), _) => op.result(response).map_err(ResponseError::Malformed)?,
+            (Self::Log(op), _) => op.result(response).map_err(malformed)?,
             (Self::Txn(transaction), _) => {
-                transaction.result(workload, response).map_err(ResponseError::Transaction)?
+                transaction.result(workload, response).map_err(|text| Fault::new(text, response.line))?
             }
             (Self::Read { .. }, Workload::GCounter | Workload::PnCounter) => integer("value")?.into(),
             (Self::Read { .. }, Workload::Broadcast | Workload::GSet) => {
@@ -194,19 +186,15 @@ impl Op {
         }))
     }
 
-    /// Returns the error after which an operation may still take effect.
-    pub(crate) fn indefinite_error() -> RequestError {
-        RequestError::fatal("program.response.indefinite").uncertain()
-    }
-
     /// Interprets an error code. Errors 20 and 22 say something about the state, so unlike in Maelstrom they count as
     /// results that the checker must explain.
-    fn error(&self, code: i64) -> Result<Value, RequestError> {
+    fn error(&self, code: Option<i64>) -> Result<Value, RequestError> {
         match (self, code) {
-            (Self::Read { key: Some(_), .. }, KEY_DOES_NOT_EXIST) => Ok(Value::Nil),
-            (Self::Cas { .. }, KEY_DOES_NOT_EXIST | PRECONDITION_FAILED) => Ok(Value::Bool(false)),
-            _ if DEFINITE.contains(&code) => Err(RequestError::fatal("program.response.definite")),
-            _ => Err(Self::indefinite_error()),
+            (Self::Read { key: Some(_), .. }, Some(KEY_DOES_NOT_EXIST)) => Ok(Value::Nil),
+            (Self::Cas { .. }, Some(KEY_DOES_NOT_EXIST | PRECONDITION_FAILED)) => Ok(Value::Bool(false)),
+            (_, Some(code)) if DEFINITE.contains(&code) => Err(RequestError::fatal("program.response.definite")),
+            // The operation may still take effect.
+            _ => Err(RequestError::fatal("program.response.indefinite").uncertain()),
         }
     }
 }

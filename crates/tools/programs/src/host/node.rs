@@ -2,7 +2,7 @@
 
 use super::reporter::{Reporter, Trigger};
 use super::{Content, Disk, Host, Instruction, Log, Output, Program, Timer, Unsuccessful};
-use crate::contract::{Message, Op, ResponseError, SERVICES, Workload, abridged, envelope, with_id};
+use crate::contract::{Message, Op, SERVICES, Workload, abridged, envelope, with_id};
 use crate::options::{SECOND, Version};
 use crate::script::{Effect, Fault, FaultKind, Shown, State};
 use consistory_kernel::{Chunks, Cx, Event, Latency, Map, MarkKind, ProcessId, Request, RequestError, Response, Time};
@@ -60,14 +60,8 @@ pub(crate) struct Server {
     pub(super) logs: Chunks<Log>,
     pub(super) unsuccessful: Chunks<Rc<Unsuccessful>>,
     pub(super) fault: Option<Rc<Fault>>,
-    pub(crate) last_step: Box<Exchange>,
-}
-
-/// The messages from and to other nodes in one step.
-#[derive(Clone, Default)]
-pub(crate) struct Exchange {
-    pub(crate) received: Option<Message>,
-    pub(crate) sent: Vec<Message>,
+    /// Whether the last step has sent a message to another node or a service.
+    pub(super) has_sent: bool,
 }
 
 /// Only memory estimates use this. The model checker does not take programs.
@@ -112,7 +106,7 @@ impl Server {
     }
 
     pub(super) fn step(&mut self, cx: &mut Context<'_>, event: Event<Host>) {
-        *self.last_step = Exchange::default();
+        self.has_sent = false;
         self.reporter.begin_step(&event);
         if let Err(fault) = self.handle(cx, event) {
             self.fault = Some(Rc::new(fault));
@@ -125,10 +119,7 @@ impl Server {
             self.start(cx, &disk)?;
         }
         match event {
-            Event::Message { message, .. } => {
-                self.receive(cx, message.text.clone())?;
-                self.last_step.received = Some(message);
-            }
+            Event::Message { message, .. } => self.receive(cx, message.text)?,
             Event::Client(request) if !request.op.belongs_to(cx.config().options.workload) => refuse(cx, &request),
             // Maelstrom's clients send once, so programs do not expect a duplicate.
             Event::Client(request)
@@ -310,7 +301,7 @@ impl Server {
         match to {
             Some(node) if node < config.client(0) => {
                 super::kinds::send(cx, node, message.clone());
-                self.last_step.sent.push(message.clone());
+                self.has_sent = true;
             }
             None if is_service && config.options.allows_services => return Err(fault("program.error.service-name")),
             None if is_service => return Err(fault("program.error.service")),
@@ -335,18 +326,7 @@ impl Server {
             return Ok(());
         };
         self.response_lines.insert(client, response.line);
-        let options = &cx.config().options;
-        let result = if options.version >= Version::Third && response.lacks_code() {
-            Err(Op::indefinite_error())
-        } else {
-            op.result(options.workload, response).map_err(|error| match error {
-                ResponseError::Malformed(text) => {
-                    Fault { kind: FaultKind::MalformedResponse, text, line: response.line }
-                }
-                ResponseError::Transaction(text) => Fault::new(text, response.line),
-            })?
-        };
-        match result {
+        match op.result(&cx.config().options, response)? {
             Ok(value) => cx.reply(client, serial, Response::Done(value)),
             Err(error) => {
                 note_unsuccessful(cx, Content::error(response));

@@ -64,7 +64,7 @@ impl RaftWatch {
         }
         // A program that only calls `node.show` may send messages without showing its new state. `unsettle` tells the
         // monitor that the node may have acted since its last record.
-        if !self.monitor.coverage.is_raft_check_requested() && !server.last_step.sent.is_empty() {
+        if !self.monitor.coverage.is_raft_check_requested() && server.has_sent {
             self.monitor.unsettle(node);
         }
         for Issued { record, report } in &reporter.issued {

@@ -4,9 +4,9 @@ use super::{Config, FIRST_RULE, Host, Program};
 use crate::contract::Workload;
 use crate::options::{NODES_MAX, Options};
 use crate::raft::Rule;
-use consistory_kernel::{ClientPolicy, Limits, Network, Setup, World};
+use consistory_kernel::{ClientPolicy, Setup, World};
 use consistory_protocol_api::notation::NEVER;
-use consistory_protocol_api::{AnyInspector, AnySetup, AnySpec, Names, Property, Spec, names_of};
+use consistory_protocol_api::{AnyInspector, AnySetup, AnySpec, Names, Property, Spec, default_setup, names_of};
 use consistory_scene::Placement;
 use consistory_session::{register_answers, register_spec};
 use consistory_words::Words;
@@ -94,17 +94,9 @@ impl Spec for Host {
     /// A scenario or an ordinary link cannot name a program, so the default is a program that never responds.
     fn defaults() -> Setup<Self> {
         let options = Options::new(Workload::Echo);
-        Setup {
-            nodes: options.nodes,
-            clients: options.clients,
-            config: Config::new(Program::Processes(Rc::default(), None), options, false),
-            network: Network::default(),
-            mutants: 0,
-            seed: 1,
-            directives: Vec::new(),
-            policy: ClientPolicy::default(),
-            limits: Limits::default(),
-        }
+        let Options { nodes, clients, .. } = options;
+        let config = Config::new(Program::Processes(Rc::default(), None), options, false);
+        Setup { clients, ..default_setup(nodes, config) }
     }
 
     fn names(nodes: u16, config: &Config) -> Names {

@@ -166,14 +166,8 @@ impl<'a> Merge<'a> {
         let ordered =
             Ordered { slots: Vec::with_capacity(draft.events().count()), monitor, offsets, ..Ordered::default() };
         let has_times = draft.events().any(|event| event.time.is_some());
-        Self {
-            draft,
-            elections,
-            has_times,
-            positions: vec![0; nodes.into()],
-            clocks: vec![None; nodes.into()],
-            ordered,
-        }
+        let positions = vec![0; nodes.into()];
+        Self { draft, elections, has_times, positions, clocks: vec![None; nodes.into()], ordered }
     }
 
     fn run(mut self) -> Ordered {

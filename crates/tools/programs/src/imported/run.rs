@@ -8,7 +8,7 @@ use super::order::{Ordered, Slot};
 use super::tenures::Tenure;
 use super::timestamps::clock_text;
 use crate::contract::abridged;
-use crate::raft::{LeadUp, Record, Replica, Role, Rule, Vote, with_names};
+use crate::raft::{Record, Replica, Role, Rule, Vote, with_names};
 use crate::testing::rounded;
 use consistory_kernel::{ProcessId, Time};
 use consistory_protocol_api::Names;
@@ -104,18 +104,11 @@ impl Contents {
         let slots = &self.ordered.slots[..=violation_index];
         let last = slots.last()?;
         let mut replicas = vec![Replica::default(); self.draft.nodes.len()];
-        let mut lead_up = LeadUp::new(finding);
-        for slot in slots {
+        let replayed = slots.iter().map(|slot| {
             let update = replicas[slot.node.index()].apply(slot.node, &self.event(slot).record);
-            // No two slots have the same time, so the time identifies the slot.
-            let shows_violation = slot.time == last.time;
-            for change in update.changes {
-                // `lead_up` keeps this pair if the change is relevant to the finding.
-                let step = (slot, change);
-                lead_up.offer(slot.node, change, shows_violation, step);
-            }
-        }
-        let steps = lead_up.steps.into_iter().map(|(slot, change)| self.step(slot, change.text(slot.node)));
+            (slot, slot.node, update.changes)
+        });
+        let steps = finding.lead_up(replayed).into_iter().map(|(slot, change)| self.step(slot, change.text(slot.node)));
         let rule = finding.rule().property();
         Some(LoggedViolation {
             rule: rule.id,

@@ -74,14 +74,10 @@ fn parse_around(line: &str, colon: usize) -> Option<Parsed> {
     }
     FORMATS.iter().find_map(|(format, bytes_before_colon)| {
         let start = colon.checked_sub(*bytes_before_colon)?;
-        parse(line.get(start..)?, format)
+        let mut parsed = Parsed::new();
+        parse_and_remainder(&mut parsed, line.get(start..)?, StrftimeItems::new(format)).ok()?;
+        Some(parsed)
     })
-}
-
-fn parse(text: &str, format: &str) -> Option<Parsed> {
-    let mut parsed = Parsed::new();
-    parse_and_remainder(&mut parsed, text, StrftimeItems::new(format)).ok()?;
-    Some(parsed)
 }
 
 /// Formats a time to the millisecond. The date is left out if the time's line had no year.

@@ -110,11 +110,6 @@ impl Coverage {
         self.met & need.bit() != 0
     }
 
-    fn has_records(self) -> bool {
-        // Every record sets at least the bit of `Need::FixedMembers`.
-        self.met != 0
-    }
-
     pub(crate) fn has_entries(self) -> bool {
         self.meets(Need::Entries)
     }
@@ -133,7 +128,8 @@ impl Coverage {
 
     /// Returns sentences that tell the user which rules were not checked. There is one sentence for each unmet need.
     pub(crate) fn omissions(self) -> Vec<Text> {
-        if !self.has_records() {
+        // Every record meets at least `Need::FixedMembers`, so an empty set means that there are no records.
+        if self.met == 0 {
             return Vec::new();
         }
         // Each rule is listed only once, under the first of its needs that is not met.

@@ -10,7 +10,6 @@ use consistory_kernel::ProcessId;
 use consistory_protocol_api::blocks::why::node_text;
 use consistory_scene::{Arg, Text, text};
 use consistory_session::words::args::{list, nested, plain};
-use std::collections::VecDeque;
 
 /// A description quotes at most this many characters of an entry's command.
 const COMMAND_MAX: usize = 40;
@@ -184,6 +183,24 @@ impl Finding {
         }
     }
 
+    /// Selects the latest changes that have led to the finding, each with its step. `steps` has the node and the changes
+    /// of each step of the run. The last step has revealed the violation, so all its changes are relevant.
+    pub(crate) fn lead_up<T: Copy>(
+        &self,
+        steps: impl Iterator<Item = (T, ProcessId, Vec<Change>)>,
+    ) -> Vec<(T, Change)> {
+        let mut steps = steps.peekable();
+        let mut latest = Vec::new();
+        while let Some((step, node, mut changes)) = steps.next() {
+            if steps.peek().is_some() {
+                changes.retain(|change| self.concerns(node, *change));
+            }
+            latest.extend(changes.into_iter().map(|change| (step, change)));
+            latest.drain(..latest.len().saturating_sub(LEAD_UP_MAX));
+        }
+        latest
+    }
+
     /// Returns whether a node's change helps to understand the finding.
     fn concerns(&self, node: ProcessId, change: Change) -> bool {
         let entry = self.entry();
@@ -218,32 +235,6 @@ impl Finding {
             }),
             Change::Commits { first, last, is_leader } => includes_entry(first, last) && (is_leader || is_involved()),
             Change::AsksPreVotes { .. } | Change::Compacts(_) | Change::LosesLeader(_) => false,
-        }
-    }
-}
-
-/// Collects the latest changes that have led to a finding. The caller represents each change by a step of type `T`.
-pub(crate) struct LeadUp<'a, T> {
-    finding: &'a Finding,
-    pub(crate) steps: VecDeque<T>,
-}
-
-impl<'a, T> LeadUp<'a, T> {
-    pub(crate) fn new(finding: &'a Finding) -> Self {
-        Self { finding, steps: VecDeque::new() }
-    }
-
-    /// Considers the run's next change. `step` is the caller's representation of the change, and is added to `steps` if
-    /// the change is relevant to the finding.
-    ///
-    /// `shows_violation` says that the change comes from the record that revealed the violation. The change is then
-    /// always relevant.
-    pub(crate) fn offer(&mut self, node: ProcessId, change: Change, shows_violation: bool, step: T) {
-        if shows_violation || self.finding.concerns(node, change) {
-            self.steps.push_back(step);
-        }
-        if self.steps.len() > LEAD_UP_MAX {
-            self.steps.pop_front();
         }
     }
 }

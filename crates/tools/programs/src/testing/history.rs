@@ -110,7 +110,7 @@ impl<'a> Sessions<'a> {
             }
             session
         });
-        let history = record(&calls, processes).expect("a client has one operation at a time");
+        let history = history(&calls, processes).expect("a client has one operation at a time");
         let (aborted, operations) = calls.into_iter().partition(|call| has_outcome(call, Outcome::Failed));
         Self { history, operations, aborted }
     }
@@ -123,14 +123,8 @@ impl<'a> Sessions<'a> {
     }
 }
 
-/// Returns a history in which each call has a process of its own, numbered by the call's index. It suits the models
-/// that do not depend on sessions.
-pub(super) fn history(calls: &[&Call]) -> Result<History, RecordError> {
-    record(calls, 0..)
-}
-
 /// Builds a history from calls. `processes` gives the process of each call.
-fn record(calls: &[&Call], processes: impl Iterator<Item = u64>) -> Result<History, RecordError> {
+pub(super) fn history(calls: &[&Call], processes: impl Iterator<Item = u64>) -> Result<History, RecordError> {
     let mut events = BTreeMap::new();
     for (process, call) in processes.zip(calls) {
         events.insert(call.position, (process, call, None));

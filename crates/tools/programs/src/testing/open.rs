@@ -3,7 +3,7 @@
 use super::plan::operation;
 use super::{Execution, Failure, Plan, Trial, history, judge};
 use crate::host::{Config, Inspection, Program};
-use crate::options::{Nemesis, Options};
+use crate::options::Options;
 use crate::raft::with_names;
 use crate::script::Script;
 use consistory_kernel::{Edit, Moment, StepId};
@@ -57,15 +57,7 @@ impl Trial {
     /// Describes the settings under which it ran.
     pub fn settings(&self) -> Text {
         let options = self.options();
-        let faults = options.nemeses.iter().map(|nemesis| {
-            Text::key(match nemesis {
-                Nemesis::Partition => "program.nemesis.partition",
-                Nemesis::Isolate => "program.nemesis.isolate",
-                Nemesis::Kill => "program.nemesis.kill",
-                Nemesis::Failover => "program.nemesis.failover",
-                Nemesis::Scripted(schedule) => schedule.title(),
-            })
-        });
+        let faults = options.nemeses.iter().map(|nemesis| nemesis.title());
         text!(
             "program.settings",
             workload = plain(options.workload.id()),

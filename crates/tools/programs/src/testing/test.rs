@@ -24,7 +24,8 @@ pub struct Test {
     failed: Option<Trial>,
     /// The number of requests and faults up to the failure, before shrinking.
     original_edits: usize,
-    has_elected: bool,
+    /// Whether the first run has ended with one leader.
+    pub(crate) has_elected: bool,
     shrinker: Option<EditShrinker>,
     /// What remains of the budget for shrinking.
     events_left: u64,
@@ -104,11 +105,6 @@ impl Test {
             Text::key("program.origin")
         };
         Some(text.with("number", count(self.passed + 1)).with("total", count(self.runs.len())))
-    }
-
-    /// Returns whether the first run has ended with one leader.
-    pub(crate) fn has_elected(&self) -> bool {
-        self.has_elected
     }
 
     /// Returns whether all runs of a stage have passed.

@@ -16,13 +16,6 @@ use std::collections::BTreeSet;
 /// An event of one node that is known only from another member's line, such as a vote that the candidate has logged.
 pub(super) type Indirect = (ProcessId, Event);
 
-/// What a member's lines add up to.
-pub(super) struct MemberLog {
-    pub(super) events: Vec<Event>,
-    pub(super) indirect: Vec<Indirect>,
-    pub(super) end: End,
-}
-
 /// What a member knows of its leader.
 #[derive(Default)]
 struct Contact {
@@ -86,11 +79,12 @@ struct Reader<'a> {
     resolution: Timestamp,
     incidents: Incidents,
     events: Vec<Event>,
-    indirect: Vec<Indirect>,
+    indirect: &'a mut Vec<Indirect>,
 }
 
-/// Reads one life of a member. `nodes` has every member that the lines mention.
-pub(super) fn read(nodes: &Nodes, member: Id, lines: &[Line]) -> MemberLog {
+/// Reads one life of a member into its node of `draft`, and adds its events of other nodes to `indirect`. `nodes` has
+/// every member that the lines mention.
+pub(super) fn read(draft: &mut Draft, indirect: &mut Vec<Indirect>, nodes: &Nodes, member: Id, lines: &[Line]) -> End {
     let node = nodes[&member];
     let messages = || lines.iter().map(|line| &line.says.message);
     // A log that begins in the middle of a term shows only later whether its member was the leader.
@@ -111,7 +105,7 @@ pub(super) fn read(nodes: &Nodes, member: Id, lines: &[Line]) -> MemberLog {
         resolution: resolution(lines.iter().filter(|line| line.says.term.is_some()).filter_map(|line| line.time)),
         incidents: Incidents::new(node),
         events: Vec::new(),
-        indirect: Vec::new(),
+        indirect,
     };
     for line in lines {
         reader.read(line);
@@ -128,7 +122,8 @@ pub(super) fn read(nodes: &Nodes, member: Id, lines: &[Line]) -> MemberLog {
     for time in reader.events.iter_mut().filter_map(|event| event.time.as_mut()) {
         *time -= time.checked_rem(reader.resolution).unwrap_or(0);
     }
-    MemberLog { events: reader.events, indirect: reader.indirect, end }
+    draft.nodes[node.index()].events = reader.events;
+    end
 }
 
 /// Builds an event with a node's role and vote. The term and the time are taken from the line.

@@ -140,13 +140,8 @@ fn draft(name: String, cluster: Cluster) -> Result<Draft, SessionError> {
         *node = draft.node(&format!("{member:x}"))?;
     }
     let mut indirect = Vec::new();
-    let mut ends = Vec::new();
-    for (member, lines) in &members {
-        let log = member::read(&nodes, *member, lines);
-        draft.nodes[nodes[member].index()].events = log.events;
-        indirect.extend(log.indirect);
-        ends.push(log.end);
-    }
+    let read = |(member, lines): (Id, Vec<Line>)| member::read(&mut draft, &mut indirect, &nodes, member, &lines);
+    let ends = members.into_iter().map(read).collect();
     member::add_indirect(&mut draft, indirect);
     draft.ending = outage::ending(ends, nodes.len());
     Ok(draft)

@@ -9,7 +9,7 @@ use crate::testing::figures::{Figures, rounded};
 use crate::testing::history::Call;
 use crate::testing::unserved::{Unserved, unserved};
 use consistory_kernel::{MS, PPM, Time};
-use consistory_scene::{Arg, Text, text};
+use consistory_scene::{Text, text};
 use consistory_session::words::args::{nested, plain};
 
 /// Returns the failure for the first goal that a finished run has missed. For example, a program that never responds is
@@ -58,7 +58,7 @@ fn first_missed_bound(run: &Execution, calls: &[Call], figures: &Figures) -> Opt
         && figures.messages > u64::from(max_per_operation) * figures.operations()
     {
         let measured = plain(figures.messages_per_operation());
-        return Some(over_budget("program.missed.messages", measured, plain(max_per_operation)));
+        return Some(Failure::new(text!("program.missed.messages", value = measured, goal = plain(max_per_operation))));
     }
     // The stable latency of a broadcast message is the time until every node returns the message. The options
     // `spread_max` and `median_spread_max` limit that time.
@@ -80,12 +80,8 @@ pub(super) fn without_shrinking(failure: Failure) -> Failure {
     Failure { cause_id: None, ..failure }
 }
 
-fn over_budget(key: &'static str, measured: Arg, budget: Arg) -> Failure {
-    Failure::new(text!(key, value = measured, goal = budget))
-}
-
 /// Returns a failure if the latency has a budget and exceeds it.
 fn check_latency(key: &'static str, latency: Time, budget_ms: Option<u32>) -> Option<Failure> {
     let budget = Time::from(budget_ms?) * MS;
-    (latency > budget).then(|| over_budget(key, rounded(latency), rounded(budget)))
+    (latency > budget).then(|| Failure::new(text!(key, value = rounded(latency), goal = rounded(budget))))
 }

@@ -131,8 +131,8 @@ type Checker = fn(&Config, Case<'_>, &[&Call]) -> Option<Failure>;
 /// undecided failure rather than a pass.
 fn check(config: &Config, calls: &[&Call], checker: Checker) -> Option<Failure> {
     let object = config.options.workload.object();
-    let history = history(calls).expect("each process has one operation");
-    // The history gives each call a process of its own. The process's number is the index of the call.
+    // These models do not depend on sessions, so each call gets a process of its own, numbered by the call's index.
+    let history = history(calls, 0..).expect("each process has one operation");
     let call_indices = history.operations().iter().map(|operation| usize::try_from(operation.process).unwrap_or(0));
     let ordered: Vec<&Call> = call_indices.map(|index| calls[index]).collect();
     checker(config, Case { history: &history, object, initial: &object.initial() }, &ordered)

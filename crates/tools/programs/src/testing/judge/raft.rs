@@ -5,7 +5,7 @@ use super::{Failure, Focus, LOGS_MAX};
 use crate::challenge::Challenge;
 use crate::contract::abridged;
 use crate::host::{Config, FIRST_RULE, Host, Node, Program, RaftStep, Trigger, fault, last_logs};
-use crate::raft::{Change, LeadUp, Role, node_list, with_names};
+use crate::raft::{Change, Role, node_list, with_names};
 use crate::testing::Clue;
 use crate::testing::explanation::in_line;
 use crate::testing::figures::rounded;
@@ -59,15 +59,7 @@ fn violation(world: &World<Host>) -> Option<Failure> {
     let property = FIRST_RULE + finding.rule() as u8;
     let violation = world.violations().iter().find(|violation| violation.property == property)?;
     let last = observed.history.last()?;
-    // `LeadUp` is offered every state change of the run, and keeps those that have led to the finding.
-    let mut lead_up = LeadUp::new(finding);
-    for (index, step) in observed.history.iter().enumerate() {
-        let is_last = index + 1 == observed.history.len();
-        for change in &step.changes {
-            let item_to_keep = (step, *change);
-            lead_up.offer(step.node, *change, is_last, item_to_keep);
-        }
-    }
+    let lead_up = finding.lead_up(observed.history.iter().map(|step| (step, step.node, step.changes.clone())));
 
     let line = handler_line(config, last);
     let text = match line {
@@ -85,7 +77,7 @@ fn violation(world: &World<Host>) -> Option<Failure> {
         logs: last_logs(world, Some(last.node), violation.time, LOGS_MAX),
         cause_id: Some(rule.id),
         focus: Some(Focus::at(last.node, violation.time)),
-        raft_steps: lead_up.steps.into_iter().map(|(step, change)| clue(config, step, change)).collect(),
+        raft_steps: lead_up.into_iter().map(|(step, change)| clue(config, step, change)).collect(),
         ..Failure::new(with_names(text, config.names()))
     })
 }

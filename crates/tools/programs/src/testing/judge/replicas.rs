@@ -65,12 +65,8 @@ fn updates<'a>(calls: &[&'a Call]) -> BTreeMap<u32, Vec<Update<'a>>> {
                 Access::Read { key } => last_read.extend(read_values.next().map(|value| (key, value))),
                 Access::Write { key, value } | Access::Append { key, value } => {
                     let (is_append, read) = (matches!(access, Access::Append { .. }), last_read.get(&key).copied());
-                    updates.entry(key).or_default().push(Update {
-                        call,
-                        value: Value::Number(value.into()),
-                        is_append,
-                        read,
-                    });
+                    let update = Update { call, value: Value::Number(value.into()), is_append, read };
+                    updates.entry(key).or_default().push(update);
                 }
             }
         }

@@ -104,8 +104,5 @@ fn scans(keys: BTreeSet<u32>) -> Vec<Op> {
         return Vec::new();
     }
     let keys = Vec::from_iter(keys);
-    let scan = |is_last| Op::Log(LogOp::Scan(Scan::new(&keys, is_last)));
-    let warm_up = scan(false);
-    let last = scan(true);
-    vec![warm_up, last]
+    [false, true].map(|is_last| Op::Log(LogOp::Scan(Scan::new(&keys, is_last)))).into()
 }

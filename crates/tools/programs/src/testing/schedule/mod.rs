@@ -33,20 +33,6 @@ impl Schedule {
         if self == Self::SecondTerm { 5 } else { 3 }
     }
 
-    /// Returns the translation key of the schedule's name.
-    pub(crate) fn title(self) -> &'static str {
-        match self {
-            Self::TwoCandidates => "program.nemesis.two-candidates",
-            Self::VoterRestart => "program.nemesis.voter-restart",
-            Self::LateAppend => "program.nemesis.late-append",
-            Self::Figure8 => "program.nemesis.figure-8",
-            Self::SecondTerm => "program.nemesis.second-term",
-            Self::ShorterLog => "program.nemesis.shorter-log",
-            Self::SplitVote => "program.nemesis.split-vote",
-            Self::CatchUp => "program.nemesis.catch-up",
-        }
-    }
-
     async fn run(self, cluster: Cluster) {
         match self {
             Self::TwoCandidates => raft::two_candidates(&cluster, raft::Voter::StaysUp).await,

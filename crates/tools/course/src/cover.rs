@@ -42,7 +42,7 @@ impl CourseEntry {
 
     fn read_paragraph<T: Default>(&self, language: Language, index: usize, read: fn(&Block<'_>) -> T) -> T {
         let text = self.text(language).split("\n\n").nth(index).unwrap_or_default();
-        let blocks = markdown::blocks(text, Syntax::Extended, &mut Vec::new(), &mut Remarks::default());
+        let blocks = markdown::blocks(text, Syntax::Extended, &mut Remarks::default());
         blocks.first().map(read).unwrap_or_default()
     }
 }

@@ -65,43 +65,37 @@ impl Document {
     }
 
     fn parse_as(text: &str, syntax: Syntax) -> Result<Self, Vec<SessionError>> {
-        let mut problems = Vec::new();
         let mut remarks = Remarks::default();
         let text = syntax.prepare(text, 0, &mut remarks);
-        let blocks = markdown::blocks(&text, syntax, &mut problems, &mut remarks);
+        let blocks = markdown::blocks(&text, syntax, &mut remarks);
         // The other problems may only follow from a heading or a list that is not read as one.
         let spaces = remarks.spaces.clone();
-        Self::of_blocks(&blocks, syntax, remarks, problems)
-            .map_err(|others| if spaces.is_empty() { others } else { spaces })
+        Self::of_blocks(&blocks, syntax, remarks).map_err(|others| if spaces.is_empty() { others } else { spaces })
     }
 
-    fn of_blocks(
-        blocks: &[Block<'_>],
-        syntax: Syntax,
-        remarks: Remarks,
-        mut problems: Vec<SessionError>,
-    ) -> Result<Self, Vec<SessionError>> {
-        if blocks.is_empty() && !problems.is_empty() {
-            return Err(problems);
+    fn of_blocks(blocks: &[Block<'_>], syntax: Syntax, mut remarks: Remarks) -> Result<Self, Vec<SessionError>> {
+        if blocks.is_empty() && !remarks.errors.is_empty() {
+            return Err(remarks.errors);
         }
         let Some((heading, body)) = blocks.split_first().filter(|(first, _)| is_title(first)) else {
             return Err(vec![problem(blocks.first().map_or(1, |first| first.line), Text::key("course.problem.title"))]);
         };
         let further_titles = body.iter().filter(|block| is_title(block));
-        problems.extend(further_titles.map(|block| problem(block.line, Text::key("course.problem.titles"))));
+        remarks.errors.extend(further_titles.map(|block| problem(block.line, Text::key("course.problem.titles"))));
         let is_challenge = body.iter().any(|block| block.fence("challenge").is_some());
         // Any problem that the parsers would find after such a slip only follows from the slip.
         if let Some(slip) = body.iter().find_map(|block| slip(block, is_challenge)) {
-            problems.push(slip);
-            return Err(sorted(problems));
+            remarks.errors.push(slip);
+            return Err(sorted(remarks.errors));
         }
         let title = title_of(heading);
         let document = if is_challenge {
-            Self::Challenge(Challenge::parse(title, body, syntax, remarks, &mut problems))
+            Self::Challenge(Challenge::parse(title, body, syntax, remarks))
         } else {
-            Self::Lesson(Lesson::parse(title, body, remarks, &mut problems))
+            Self::Lesson(Lesson::parse(title, body, remarks))
         };
-        if problems.is_empty() { Ok(document) } else { Err(sorted(problems)) }
+        let errors = &document.remarks().errors;
+        if errors.is_empty() { Ok(document) } else { Err(sorted(errors.clone())) }
     }
 
     /// Runs the document, and returns a problem for each of its claims that the runs contradict.

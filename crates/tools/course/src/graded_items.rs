@@ -1,7 +1,6 @@
 //! Selects what to grade in an assignment: one of its items, or the assignment as a whole.
 
-use crate::address::Assignment;
-use crate::address::{Address, Origin};
+use crate::address::{Address, Assignment, Origin};
 use crate::document::Document;
 use consistory_scene::{Text, text};
 use consistory_session::SessionError;

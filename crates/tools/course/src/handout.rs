@@ -20,15 +20,10 @@ pub trait Printer {
     fn picture(&self, run: &dyn Session, selected: Option<ProcessId>) -> String;
 
     /// Returns that picture without the protocol's diagram: only the cards and the messages.
-    fn cards(&self, run: &dyn Session) -> String {
-        self.picture(run, None)
-    }
+    fn cards(&self, run: &dyn Session) -> String;
 
-    /// Returns the SVG picture of a built-in figure. The default is its text alternative, as a paragraph.
-    fn illustration(&self, illustration: Illustration) -> String {
-        let schematic = illustration.draw(0.0, &|text| self.text(None, text));
-        html! { p { @for line in &schematic.drawing.description { (line) br; } } }.into_string()
-    }
+    /// Returns the SVG picture of a built-in figure.
+    fn illustration(&self, illustration: Illustration) -> String;
 }
 
 impl Render for Html {

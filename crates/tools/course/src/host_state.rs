@@ -10,9 +10,7 @@
 //!
 //! If both parts are present, a hyphen joins them: `ID-75c-50-.ANSWERS`.
 
-use crate::address::Address;
-use crate::address::Assignment;
-use crate::address::program_key;
+use crate::address::{Address, Assignment, program_key};
 use crate::progress::{ChallengeRecord, Progress};
 use crate::quiz::{Quiz, seed_suffix};
 use crate::rule::Rule;

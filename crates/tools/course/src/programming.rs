@@ -1,8 +1,7 @@
 //! The programming challenges as parts of the course: the records of a learner's progress on them, and
 //! the links with which programs are handed in.
 
-use crate::address::Assignment;
-use crate::address::{Address, program_key};
+use crate::address::{Address, Assignment, program_key};
 use crate::progress::Progress;
 use consistory_programs::{Challenge, Script};
 

@@ -2,8 +2,7 @@
 
 use crate::address::Address;
 use crate::assignment_record::AssignmentRecord;
-use crate::content::CourseEntry;
-use crate::content::PREFIX;
+use crate::content::{CourseEntry, PREFIX};
 use crate::curriculum::{COMBINED, PARTS, Path};
 use crate::document::Document;
 use crate::exercise::{Exercise, Response};

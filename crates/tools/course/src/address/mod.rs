@@ -166,10 +166,7 @@ pub fn program_key(challenge: &Challenge) -> String {
 fn parse_quiz(url: &str) -> Option<Quiz> {
     let list = parameter(url, "topics").unwrap_or_default();
     let topics = list.split(',').map(str::trim).filter(|id| !id.is_empty()).map(str::to_owned).collect();
-    let count = match parameter(url, "count") {
-        Some(count) => Some(count.parse().ok()?),
-        None => None,
-    };
+    let count = parameter(url, "count").map(|count| count.parse()).transpose().ok()?;
     Some(Quiz { topics, count, seed: parameter(url, "seed") })
 }
 

@@ -110,7 +110,8 @@ impl Challenge {
         }
         let comment = if findings.is_empty() { None } else { self.comment_on(grader, &mut run) };
         let is_mistaken = outcome.actions > 0 && !findings.is_empty();
-        let feedback = if is_mistaken { self.feedback_on(&mut run, until.unwrap_or(0)) } else { None };
+        let mistake = if is_mistaken { self.mistake_in(&mut run, until.unwrap_or(0)) } else { None };
+        let feedback = mistake.map(|mistake| mistake.feedback(&mut run, until.unwrap_or(0)));
         Ok(Assessment { outcome, goals, findings, comment, feedback })
     }
 }

@@ -65,7 +65,8 @@ impl Challenge {
         let mut run = self.open_attempt(grader, code)?;
         let outcome = grade_link(grader, &run)?;
         let until = grader.criteria().until.unwrap_or(0);
-        problems.extend(self.check_conditions(&mut run, until));
+        let conditions = self.mistakes.iter().flat_map(|mistake| &mistake.conditions);
+        problems.extend(conditions.filter_map(|condition| condition.check(&mut run, until)));
         if outcome.is_met()
             && let Some(mistake) = self.mistake_in(&mut run, until)
         {

@@ -63,7 +63,7 @@ impl Condition {
     }
 
     /// Checks that the condition can be evaluated in `run`. Returns an error for the author if it cannot.
-    fn check(&self, run: &mut LiveRun, until: Time) -> Option<SessionError> {
+    pub(super) fn check(&self, run: &mut LiveRun, until: Time) -> Option<SessionError> {
         if self.at.is_some_and(|at| at.time > until) {
             return Some(problem(self.line, text!("course.problem.feedback-late", time = Arg::Time(until))));
         }
@@ -80,13 +80,14 @@ impl Mistake {
         })
     }
 
-    /// Returns the event that made the first condition true, or `None` if no event is to blame.
-    fn event(&self, run: &mut LiveRun, until: Time) -> Option<FeedLine> {
+    /// Returns the feedback for a run that has this mistake, and ends at `until`. This moves the run's cursor.
+    pub(super) fn feedback(&self, run: &mut LiveRun, until: Time) -> Feedback {
         // No event is blamed for a `history satisfies` condition. That condition is false while the history is empty,
         // so the search would wrongly blame the first operation.
-        let first = self.conditions.first().filter(|first| !first.expectation.starts_with("history satisfies"))?;
-        let is_true = |run: &LiveRun| holds(run, &first.expectation);
-        event_that_made_true(run, first.moment(until), &is_true)
+        let first = self.conditions.first().filter(|first| !first.expectation.starts_with("history satisfies"));
+        let event = first
+            .and_then(|first| event_that_made_true(run, first.moment(until), &|run| holds(run, &first.expectation)));
+        Feedback { text: self.text.clone(), event }
     }
 }
 
@@ -128,18 +129,7 @@ impl Challenge {
         Some(mistake.text.clone())
     }
 
-    /// Returns the first feedback whose conditions hold for a run that ends at `until`. This moves the run's cursor.
-    pub(super) fn feedback_on(&self, run: &mut LiveRun, until: Time) -> Option<Feedback> {
-        let mistake = self.mistake_in(run, until)?;
-        Some(Feedback { text: mistake.text.clone(), event: mistake.event(run, until) })
-    }
-
-    /// Returns an error for each condition that cannot be evaluated in `run`.
-    pub(super) fn check_conditions(&self, run: &mut LiveRun, until: Time) -> Vec<SessionError> {
-        let conditions = self.mistakes.iter().flat_map(|mistake| &mistake.conditions);
-        conditions.filter_map(|condition| condition.check(run, until)).collect()
-    }
-
+    /// Returns the first mistake whose conditions hold for a run that ends at `until`. This moves the run's cursor.
     pub(super) fn mistake_in(&self, run: &mut LiveRun, until: Time) -> Option<&Mistake> {
         self.mistakes.iter().find(|mistake| mistake.is_made_in(run, until))
     }

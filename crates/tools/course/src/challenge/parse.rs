@@ -3,10 +3,9 @@
 use super::feedback::{self, Mistake};
 use super::{Challenge, Example, Goal, Level};
 use crate::clip::append_at_line;
-use crate::markdown::{self, Block, Html, Remarks, Syntax, problem};
+use crate::markdown::{self, Block, Html, Remarks, Syntax};
 use consistory_grading::{Design, Kind};
 use consistory_scene::{Text, text};
-use consistory_session::SessionError;
 use consistory_session::words::args::plain;
 
 const SEEDS_MAX: usize = 20;
@@ -15,17 +14,11 @@ const SEEDS_MAX: usize = 20;
 const ITEMS_MAX: usize = 20;
 
 impl Challenge {
-    /// Reads the blocks after the title. The challenge is incomplete if this adds a problem.
-    pub(crate) fn parse(
-        title: String,
-        blocks: &[Block<'_>],
-        syntax: Syntax,
-        remarks: Remarks,
-        problems: &mut Vec<SessionError>,
-    ) -> Self {
+    /// Reads the blocks after the title. The challenge is incomplete if its remarks have an error.
+    pub(crate) fn parse(title: String, blocks: &[Block<'_>], syntax: Syntax, remarks: Remarks) -> Self {
         let mut challenge = Self { title, line: 1, remarks, ..Self::default() };
         for block in blocks {
-            challenge.read(block, syntax, problems);
+            challenge.read(block, syntax);
         }
         let is_incomplete = |design: &Design| design.parameters.is_empty() || design.seeds.is_empty();
         let conditions = challenge.mistakes.iter().map(|mistake| mistake.conditions.len());
@@ -38,12 +31,12 @@ impl Challenge {
             (is_too_long, text!("course.problem.too-many-items", max = ITEMS_MAX)),
         ];
         for (_, text) in flaws.into_iter().filter(|(is_flawed, _)| *is_flawed) {
-            problems.push(problem(challenge.line, text));
+            challenge.remarks.add_error(challenge.line, text);
         }
         challenge
     }
 
-    fn read(&mut self, block: &Block<'_>, syntax: Syntax, problems: &mut Vec<SessionError>) {
+    fn read(&mut self, block: &Block<'_>, syntax: Syntax) {
         let has_label = |name| block.fence(name).is_some();
         let items = block.items();
         if let Some(mut options) = block.fence("scenario") {
@@ -53,21 +46,21 @@ impl Challenge {
             self.line = block.line;
             for (rule, line) in block.plain().lines().zip(block.line + 1..) {
                 if let Err(text) = self.read_rule(rule) {
-                    problems.push(problem(line, text));
+                    self.remarks.add_error(line, text);
                 }
             }
         } else if has_label("solution") || has_label("near-miss") {
             self.examples.push(Example { line: block.line, code: block.plain(), is_solution: has_label("solution") });
         } else if has_label("hint") {
-            let hint = self.read_prose(&block.plain(), block.line, syntax, problems);
+            let hint = self.read_prose(&block.plain(), block.line, syntax);
             self.hints.push(hint);
         } else if has_label("feedback") {
-            self.read_feedback(block, syntax, problems);
+            self.read_feedback(block, syntax);
         } else if items.iter().any(|item| item.expectation.is_some()) {
             for item in items {
                 match item.expectation {
                     Some(expectation) => self.goals.push(Goal { label: item.label, expectation, line: item.line }),
-                    None => problems.push(problem(item.line, Text::key("course.problem.no-goal"))),
+                    None => self.remarks.add_error(item.line, Text::key("course.problem.no-goal")),
                 }
             }
         } else {
@@ -75,22 +68,22 @@ impl Challenge {
         }
     }
 
-    fn read_feedback(&mut self, block: &Block<'_>, syntax: Syntax, problems: &mut Vec<SessionError>) {
+    fn read_feedback(&mut self, block: &Block<'_>, syntax: Syntax) {
         let (conditions, text) = feedback::split(&block.plain(), block.line);
-        let text = self.read_prose(&text, block.line, syntax, problems);
+        let text = self.read_prose(&text, block.line, syntax);
         if conditions.is_empty() || text.is_empty() {
-            problems.push(problem(block.line, Text::key("course.problem.feedback")));
+            self.remarks.add_error(block.line, Text::key("course.problem.feedback"));
         }
         self.mistakes.push(Mistake { line: block.line, conditions, text });
     }
 
     /// Renders the Markdown in the code block that opens at `line`.
-    fn read_prose(&mut self, text: &str, line: u32, syntax: Syntax, problems: &mut Vec<SessionError>) -> Html {
+    fn read_prose(&mut self, text: &str, line: u32, syntax: Syntax) -> Html {
         let text = syntax.prepare(text, line, &mut self.remarks);
         let mut prose = Html::default();
-        for inner in markdown::blocks(&text, syntax, problems, &mut self.remarks) {
+        for inner in markdown::blocks(&text, syntax, &mut self.remarks) {
             if inner.fence("solution").is_some() || inner.fence("near-miss").is_some() {
-                self.read(&inner, syntax, problems);
+                self.read(&inner, syntax);
             } else {
                 prose.push(&inner.events);
             }

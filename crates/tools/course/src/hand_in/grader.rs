@@ -5,8 +5,7 @@
 
 use super::HandIn;
 use super::wrong_answers::{self, Response};
-use crate::address::Assignment;
-use crate::address::{Address, Origin};
+use crate::address::{Address, Assignment, Origin};
 use crate::challenge::Challenge;
 use crate::document::Document;
 use crate::exercise::Topic;

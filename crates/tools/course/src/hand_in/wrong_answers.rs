@@ -41,14 +41,9 @@ pub struct WrongAnswer {
 pub(super) struct Response {
     question: QuestionId,
     /// `None` if the answer is right.
-    wrong: Option<KeyedAnswer>,
-}
-
-/// A wrong answer, with a key that is equal for students who made the same mistake.
-struct KeyedAnswer {
-    /// Empty if all wrong answers to the question count as the same mistake.
+    wrong: Option<WrongAnswer>,
+    /// Equal for students who made the same mistake. Empty if all wrong answers to the question count as one mistake.
     key: String,
-    answer: WrongAnswer,
 }
 
 /// Identifies a question across students.
@@ -79,8 +74,8 @@ pub fn common_wrong_answers(hand_ins: &[GradedHandIn]) -> Vec<WrongAnswer> {
         }
         let mut student_mistakes = BTreeMap::new();
         for response in &hand_in.responses {
-            if let Some(KeyedAnswer { key, answer }) = &response.wrong {
-                student_mistakes.insert((&response.question, key.as_str()), answer);
+            if let Some(answer) = &response.wrong {
+                student_mistakes.insert((&response.question, response.key.as_str()), answer);
             }
         }
         for (id, answer) in student_mistakes {
@@ -113,11 +108,11 @@ pub(super) fn in_lesson(item: &Item, lesson: &Lesson, record: &LessonRecord) -> 
         let right = question.answers.iter().find(|answer| answer.is_correct)?;
         let wrong = (!question.answers[chosen].is_correct).then(|| {
             let given = Text::plain(question.answers[chosen].label.to_plain());
-            let answer = WrongAnswer::new(item, Text::plain(question.prompt.to_plain()), given);
             let expected = Some(Text::plain(right.label.to_plain()));
-            KeyedAnswer { key: chosen.to_string(), answer: WrongAnswer { expected, ..answer } }
+            WrongAnswer { expected, ..WrongAnswer::new(item, Text::plain(question.prompt.to_plain()), given) }
         });
-        Some(Response { question: QuestionId { item: item.index, name: step.id.clone() }, wrong })
+        let question = QuestionId { item: item.index, name: step.id.clone() };
+        Some(Response { question, wrong, key: chosen.to_string() })
     };
     (0..lesson.steps.len()).filter_map(response).collect()
 }
@@ -128,7 +123,7 @@ pub(super) fn in_challenge(item: &Item, challenge: &Challenge, outcome: &GradedR
         let sentence = if goal.label.is_empty() { goal.expectation.clone() } else { goal.label.to_plain() };
         let missed = WrongAnswer::new(item, Text::plain(sentence), Text::key("course.hand-in.goal-missed"));
         let question = QuestionId { item: item.index, name: goal.expectation.clone() };
-        Response { question, wrong: (!result.is_met).then(|| KeyedAnswer { key: String::new(), answer: missed }) }
+        Response { question, wrong: (!result.is_met).then_some(missed), key: String::new() }
     });
     goals.collect()
 }
@@ -157,10 +152,10 @@ pub(super) fn in_quiz(item: &Item, exercises: &[Exercise], record: &QuizRecord, 
             let wrong = (given != right).then(|| {
                 let answer = WrongAnswer::new(item, resolve(&part.question), resolve(&part.input.describe(&given)));
                 let expected = Some(resolve(&part.input.describe(&right)));
-                let key = if is_shared { format!("{given:?}") } else { String::new() };
-                KeyedAnswer { key, answer: WrongAnswer { expected, is_example: !is_shared, ..answer } }
+                WrongAnswer { expected, is_example: !is_shared, ..answer }
             });
-            responses.push(Response { question: QuestionId { item: item.index, name }, wrong });
+            let key = if is_shared { format!("{given:?}") } else { String::new() };
+            responses.push(Response { question: QuestionId { item: item.index, name }, wrong, key });
         }
     }
     responses

@@ -4,13 +4,13 @@ use super::{Answer, Claim, Lesson, Question, Run, Slider, Step, Task};
 use crate::clip::{Clip, Panel, Staging, append_at_line};
 use crate::document::title_of;
 use crate::illustration::Illustration;
-use crate::markdown::{Block, Html, Item, Remarks, problem};
+use crate::markdown::{Block, Html, Item, Remarks};
 use consistory_lab::experiments::Address;
 use consistory_scene::{Text, text};
 use consistory_session::analysis::small_history::SmallHistory;
+use consistory_session::is_script;
 use consistory_session::scenario::spelling::standard_statement;
 use consistory_session::words::args::plain;
-use consistory_session::{SessionError, is_script};
 use pulldown_cmark::HeadingLevel;
 use std::ops::Range;
 
@@ -52,7 +52,8 @@ impl Draft {
     }
 }
 
-struct Reader<'p> {
+#[derive(Default)]
+struct Reader {
     /// The script and the claims of each run.
     runs: Vec<(String, Vec<Claim>)>,
     sweeps: Vec<(u32, Address)>,
@@ -62,28 +63,14 @@ struct Reader<'p> {
     hidden: Vec<String>,
     has_reported_no_protocol: bool,
     remarks: Remarks,
-    problems: &'p mut Vec<SessionError>,
 }
 
 impl Lesson {
-    /// Reads the blocks after the title. The lesson is incomplete if this adds a problem.
-    pub(crate) fn parse(
-        title: String,
-        blocks: &[Block<'_>],
-        remarks: Remarks,
-        problems: &mut Vec<SessionError>,
-    ) -> Self {
+    /// Reads the blocks after the title. The lesson is incomplete if its remarks have an error.
+    pub(crate) fn parse(title: String, blocks: &[Block<'_>], remarks: Remarks) -> Self {
         let is_step = |block: &Block<'_>| matches!(block.heading(), Some((HeadingLevel::H2, _)));
         let (introduction, body) = blocks.split_at(blocks.iter().position(is_step).unwrap_or(blocks.len()));
-        let mut reader = Reader {
-            runs: Vec::new(),
-            sweeps: Vec::new(),
-            has_cards_only: false,
-            hidden: Vec::new(),
-            has_reported_no_protocol: false,
-            remarks,
-            problems,
-        };
+        let mut reader = Reader { remarks, ..Reader::default() };
         let mut summary = Html::default();
         for block in introduction {
             if block.fence("scenario").is_some() || answers_of(block).is_some() {
@@ -112,7 +99,7 @@ impl Lesson {
             let draft = reader.step(index, &blocks[0], &blocks[1..]);
             let Step { id, line, .. } = &draft.step;
             if drafts.iter().any(|other| other.step.id == *id) {
-                reader.problems.push(problem(*line, text!("course.problem.same-id", id)));
+                reader.remarks.add_error(*line, text!("course.problem.same-id", id));
             }
             drafts.push(draft);
         }
@@ -134,18 +121,18 @@ fn answers_of(block: &Block<'_>) -> Option<Vec<Item>> {
     Some(block.items()).filter(|items| items.iter().any(|item| item.is_ticked.is_some()))
 }
 
-impl Reader<'_> {
+impl Reader {
     fn refuse(&mut self, line: u32, key: &'static str) {
         // Once a missing `protocol` statement has been reported, further problems before the first run only follow from
         // it.
         if self.runs.is_empty() && self.has_reported_no_protocol {
             return;
         }
-        self.problems.push(problem(line, Text::key(key)));
+        self.remarks.add_error(line, Text::key(key));
     }
 
     fn too_many(&mut self, line: u32) {
-        self.problems.push(problem(line, text!("course.problem.too-many", max = STEPS_MAX)));
+        self.remarks.add_error(line, text!("course.problem.too-many", max = STEPS_MAX));
     }
 
     fn step(&mut self, index: usize, heading: &Block<'_>, blocks: &[Block<'_>]) -> Draft {
@@ -190,14 +177,14 @@ impl Reader<'_> {
             match self.runs.last() {
                 Some((script, _)) if step.staging.has_run() && index == 0 => match Slider::parse(block, script) {
                     Ok(slider) => step.slider = Some(slider),
-                    Err(problem) => self.problems.push(problem),
+                    Err(problem) => self.remarks.errors.push(problem),
                 },
                 _ => self.misplaced_control(block.line),
             }
         }
         for block in blocks.iter().filter(|block| block.fence("task").is_some()) {
             if step.staging.illustration.is_none() && step.tasks.len() < TASKS_MAX {
-                step.tasks.push(Task::parse(block, self.problems, &mut self.remarks));
+                step.tasks.push(Task::parse(block, &mut self.remarks));
             } else {
                 self.misplaced_control(block.line);
             }
@@ -205,7 +192,7 @@ impl Reader<'_> {
     }
 
     fn misplaced_control(&mut self, line: u32) {
-        self.problems.push(problem(line, text!("course.problem.controls", max = TASKS_MAX)));
+        self.remarks.add_error(line, text!("course.problem.controls", max = TASKS_MAX));
     }
 
     /// Reads the `figure` or `history` block of a step, if it has one. Returns the history's expectations.
@@ -221,7 +208,7 @@ impl Reader<'_> {
         if figure.fence("history").is_some() {
             match SmallHistory::parse(&code) {
                 Ok(history) => staging.history = Some(history.into()),
-                Err(error) => self.problems.push(problem(figure.line + error.line.unwrap_or(0), error.text)),
+                Err(error) => self.remarks.add_error(figure.line + error.line.unwrap_or(0), error.text),
             }
             return SmallHistory::claims(&code).map(|(line, claim)| (figure.line + line, claim.to_owned())).collect();
         }
@@ -229,7 +216,7 @@ impl Reader<'_> {
         if staging.illustration.is_none() {
             let names: Vec<_> = Illustration::ALL.iter().map(|known| known.id()).collect();
             let text = text!("course.problem.figure", names = plain(names.join(", ")));
-            self.problems.push(problem(figure.line, text));
+            self.remarks.add_error(figure.line, text);
         }
         Vec::new()
     }
@@ -285,9 +272,7 @@ impl Reader<'_> {
                     ("show", "space-time") => staging.panel = Some(Panel::SpaceTime),
                     ("select", node) if !node.is_empty() => staging.selected = Some(node.to_ascii_lowercase()),
                     ("as", node) if !node.is_empty() => staging.viewer = Some(node.to_ascii_lowercase()),
-                    _ => {
-                        self.problems.push(problem(block.line, text!("course.problem.option", option = plain(option))));
-                    }
+                    _ => self.remarks.add_error(block.line, text!("course.problem.option", option = plain(option))),
                 }
             }
             let Some(Cut { run, played: added }) = self.append(block) else { continue };
@@ -304,7 +289,7 @@ impl Reader<'_> {
         match Address::from_block(&block.plain()) {
             Ok(_) if self.sweeps.len() == SWEEPS_MAX => self.refuse(block.line, "course.problem.sweep"),
             Ok(sweep) => self.sweeps.push((block.line, sweep)),
-            Err(error) => self.problems.push(problem(block.line, error.text)),
+            Err(error) => self.remarks.add_error(block.line, error.text),
         }
     }
 

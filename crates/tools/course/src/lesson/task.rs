@@ -28,32 +28,9 @@ pub struct Task {
     line: u32,
 }
 
-/// A line after the label.
-enum Line<'a> {
-    Solution(&'a str),
-    Expectation(String),
-    Empty,
-    Malformed,
-}
-
-impl<'a> Line<'a> {
-    fn parse(text: &'a str) -> Self {
-        let code = without_comment(text).trim();
-        if let Some(action) = code.strip_prefix(SOLUTION) {
-            Self::Solution(action.trim_start())
-        } else if let Some(expectation) = standard_statement(code).strip_prefix("expect ") {
-            Self::Expectation(expectation.to_owned())
-        } else if code.is_empty() {
-            Self::Empty
-        } else {
-            Self::Malformed
-        }
-    }
-}
-
 impl Task {
-    /// Reads a `task` block. Errors are added to `problems`, in which case the returned task is incomplete.
-    pub(super) fn parse(block: &Block<'_>, problems: &mut Vec<SessionError>, remarks: &mut Remarks) -> Self {
+    /// Reads a `task` block. Errors are added to `remarks`, in which case the returned task is incomplete.
+    pub(super) fn parse(block: &Block<'_>, remarks: &mut Remarks) -> Self {
         let malformed = |line| problem(line, text!("course.problem.task", max = EXPECTATIONS_MAX));
         let text = block.plain();
         let mut lines = text.lines().map(str::trim).zip(block.line + 1..).filter(|(line, _)| !line.is_empty());
@@ -63,19 +40,21 @@ impl Task {
             let lines_before = line - 1;
             Syntax::Extended.prepare(first, lines_before, remarks)
         });
-        let blocks = markdown::blocks(label_source.as_deref().unwrap_or_default(), Syntax::Extended, problems, remarks);
+        let blocks = markdown::blocks(label_source.as_deref().unwrap_or_default(), Syntax::Extended, remarks);
         let label = blocks.first().map(label_markup).unwrap_or_default();
         let mut task = Self { label, expectations: Vec::new(), solution: Vec::new(), line: block.line };
         for (text, line) in lines {
-            match Line::parse(text) {
-                Line::Solution(action) => task.solution.push(action.to_owned()),
-                Line::Expectation(expectation) => task.expectations.push(expectation),
-                Line::Empty => {}
-                Line::Malformed => problems.push(malformed(line)),
+            let code = without_comment(text).trim();
+            if let Some(action) = code.strip_prefix(SOLUTION) {
+                task.solution.push(action.trim_start().to_owned());
+            } else if let Some(expectation) = standard_statement(code).strip_prefix("expect ") {
+                task.expectations.push(expectation.to_owned());
+            } else if !code.is_empty() {
+                remarks.errors.push(malformed(line));
             }
         }
         if task.label.is_empty() || !(1..=EXPECTATIONS_MAX).contains(&task.expectations.len()) {
-            problems.push(malformed(block.line));
+            remarks.errors.push(malformed(block.line));
         }
         task
     }
@@ -185,5 +164,6 @@ fn offers(step: &Step, run: &LiveRun, name: &str, value: &str) -> bool {
 /// Prepares a line of a `task` block for publication to students. An expectation stays, without its comment. Any other
 /// line, such as the solution, becomes empty. Do not call this for the block's first line, which is the label.
 pub(crate) fn public_task_line(line: &str) -> &str {
-    if matches!(Line::parse(line), Line::Expectation(_)) { without_comment(line) } else { "" }
+    let code = without_comment(line);
+    if standard_statement(code.trim()).starts_with("expect ") { code } else { "" }
 }

@@ -122,9 +122,12 @@ impl Syntax {
     }
 }
 
-/// What the checker reports or examines, although it does not keep a document from opening.
+/// What reading a document has found.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Remarks {
+    /// The problems that keep the document from opening.
+    pub(crate) errors: Vec<SessionError>,
+    /// The problems that only the checker reports.
     pub(crate) problems: Vec<SessionError>,
     /// The lines in which another kind of space keeps a heading, a list or a quote from being one.
     pub(crate) spaces: Vec<SessionError>,
@@ -133,6 +136,10 @@ pub(crate) struct Remarks {
 }
 
 impl Remarks {
+    pub(crate) fn add_error(&mut self, line: u32, text: Text) {
+        self.errors.push(problem(line, text));
+    }
+
     /// Returns the problems, with those of the formulas.
     pub(crate) fn check(&self) -> impl Iterator<Item = SessionError> {
         let formulas = self.formulas.iter().filter_map(|(line, formula)| Some(problem(*line, math::check(formula)?)));
@@ -307,16 +314,13 @@ fn item(line: u32, events: &[Event<'_>]) -> Item {
 
 #[cfg(test)]
 mod tests {
-    use super::{Block, Html, Remarks, SessionError, Syntax};
-
-    fn blocks<'a>(text: &'a str, problems: &mut Vec<SessionError>) -> Vec<Block<'a>> {
-        super::blocks(text, Syntax::Extended, problems, &mut Remarks::default())
-    }
+    use super::{Html, Remarks, Syntax, blocks};
 
     fn render(text: &str) -> (String, Vec<(Option<u32>, &'static str)>) {
-        let mut problems = Vec::new();
-        let html: String = blocks(text, &mut problems).iter().map(|block| Html::of(&block.events).0).collect();
-        (html, problems.iter().map(|problem| (problem.line, problem.text.key)).collect())
+        let mut remarks = Remarks::default();
+        let blocks = blocks(text, Syntax::Extended, &mut remarks);
+        let html: String = blocks.iter().map(|block| Html::of(&block.events).0).collect();
+        (html, remarks.errors.iter().map(|problem| (problem.line, problem.text.key)).collect())
     }
 
     #[test]
@@ -359,7 +363,7 @@ mod tests {
     fn tight_and_loose_lists_have_the_same_items() {
         for text in ["- [x] *Yes* `expect idle`\n  > Why.\n- [ ] No", "- [x] *Yes* `expect idle`\n\n  Why.\n\n- [ ] No"]
         {
-            let items = blocks(text, &mut Vec::new())[0].items();
+            let items = blocks(text, Syntax::Extended, &mut Remarks::default())[0].items();
             let [yes, no] = &items[..] else { panic!("{text}") };
             assert_eq!((yes.is_ticked, yes.label.as_str()), (Some(true), "<em>Yes</em>"));
             assert_eq!((yes.expectation.as_deref(), yes.rest.as_str()), (Some("idle"), "<p>Why.</p>\n"));

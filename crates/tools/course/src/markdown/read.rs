@@ -3,7 +3,6 @@
 use super::footnotes::{self, Definitions};
 use super::{Block, DEPTH_MAX, Remarks, Syntax, dialects, excess, formulas, problem, safe_tag, unsupported};
 use consistory_scene::{Text, text};
-use consistory_session::SessionError;
 use consistory_session::words::args::plain;
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag, TagEnd};
 use std::ops::Range;
@@ -28,20 +27,14 @@ struct Reader<'a, 'p> {
     prose: Vec<u8>,
     /// The number of columns of the last table.
     columns: usize,
-    problems: &'p mut Vec<SessionError>,
     remarks: &'p mut Remarks,
 }
 
 /// Splits a text with LF line endings into blocks. A code block with a label other than `text` follows the list or quote
-/// that contains it. What is not allowed becomes plain text, and adds a problem.
-pub(crate) fn blocks<'a>(
-    text: &'a str,
-    syntax: Syntax,
-    problems: &mut Vec<SessionError>,
-    remarks: &mut Remarks,
-) -> Vec<Block<'a>> {
+/// that contains it. What is not allowed becomes plain text, and adds an error.
+pub(crate) fn blocks<'a>(text: &'a str, syntax: Syntax, remarks: &mut Remarks) -> Vec<Block<'a>> {
     if let Some(excess) = excess(text) {
-        problems.push(excess);
+        remarks.errors.push(excess);
         return Vec::new();
     }
     let breaks: Vec<usize> = text.match_indices('\n').map(|(offset, _)| offset).collect();
@@ -53,7 +46,6 @@ pub(crate) fn blocks<'a>(
         open: Vec::new(),
         prose: text.into(),
         columns: 0,
-        problems,
         remarks,
     };
     let events = Parser::new_ext(text, syntax.options()).into_offset_iter();
@@ -118,7 +110,7 @@ impl<'a> Reader<'a, '_> {
             }
             Event::Start(Tag::HtmlBlock) if !(source.trim().starts_with("<!--") && source.trim().ends_with("-->")) => {
                 if self.open.is_empty() {
-                    self.problems.push(problem(line, Text::key("course.problem.html")));
+                    self.remarks.add_error(line, Text::key("course.problem.html"));
                 } else {
                     remark("course.problem.html");
                 }
@@ -147,7 +139,7 @@ impl<'a> Reader<'a, '_> {
             }
             Event::End(_) => self.open.pop().map(|(_, end)| end).unwrap_or_default(),
             Event::InlineHtml(markup) if !markup.starts_with("<!--") => {
-                self.problems.push(problem(line, Text::key("course.problem.html")));
+                self.remarks.add_error(line, Text::key("course.problem.html"));
                 vec![Event::Text(markup)]
             }
             Event::InlineHtml(_) | Event::Html(_) => Vec::new(),
@@ -200,7 +192,7 @@ impl<'a> Reader<'a, '_> {
             _ => None,
         };
         let has_room = self.open.len() < DEPTH_MAX || matches!(tag, Tag::CodeBlock(_));
-        let tag = safe_tag(tag, &mut |text| self.problems.push(problem(line, text)))?;
+        let tag = safe_tag(tag, &mut |text| self.remarks.add_error(line, text))?;
         if !has_room {
             return None;
         }

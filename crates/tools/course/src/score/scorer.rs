@@ -1,8 +1,7 @@
 //! Finds the work that counts in each item of an assignment, among all that a learner has done.
 
 use super::{Grade, Key, Points, Score, Work, float};
-use crate::address::Assignment;
-use crate::address::{Address, Origin};
+use crate::address::{Address, Assignment, Origin};
 use crate::assignment_record::AssignmentRecord;
 use crate::document::Document;
 use crate::exercise::Exercise;

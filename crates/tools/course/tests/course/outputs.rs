@@ -5,7 +5,7 @@ use crate::lessons::LESSON;
 use crate::{english, lesson};
 use consistory_course::exercise::Topic;
 use consistory_course::handout::{self, Printer};
-use consistory_course::{Address, Progress, host_state, scorm};
+use consistory_course::{Address, Illustration, Progress, host_state, scorm};
 use consistory_kernel::ProcessId;
 use consistory_scene::Text;
 use consistory_session::Session;
@@ -20,6 +20,15 @@ impl Printer for Times {
 
     fn picture(&self, run: &dyn Session, _: Option<ProcessId>) -> String {
         format!("<svg>{}</svg>", run.now())
+    }
+
+    fn cards(&self, run: &dyn Session) -> String {
+        self.picture(run, None)
+    }
+
+    /// Prints the figure's text alternative.
+    fn illustration(&self, illustration: Illustration) -> String {
+        format!("<p>{}</p>", illustration.draw(0.0, &english).drawing.description.join("<br>"))
     }
 }
 

@@ -57,6 +57,21 @@ const fn on(message: &'static str, marker: &'static str) -> Branch {
 }
 
 impl Game {
+    /// Returns a game with empty lists, for an entry of [`GAMES`] to complete.
+    const fn new(topic: Topic, id: &'static str, protocol: &'static str) -> Self {
+        Self {
+            topic,
+            id,
+            protocol,
+            scenarios: &[],
+            mutants: &[],
+            branches: &[],
+            settings: &[],
+            legend: None,
+            calls_messages_by_type: false,
+        }
+    }
+
     pub(in crate::exercise) fn of(topic: Topic) -> Option<&'static Self> {
         GAMES.iter().find(|game| game.topic == topic)
     }
@@ -83,9 +98,6 @@ pub(super) fn listing_sources(topic: Topic) -> Option<[&'static str; 2]> {
 
 pub(in crate::exercise) const GAMES: &[Game] = &[
     Game {
-        topic: Topic::PlayRaft,
-        id: "play-raft",
-        protocol: "raft",
         scenarios: &[
             "leader-election",
             "split-vote",
@@ -122,14 +134,9 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
             any("append-reject"),
             any("append-conflict"),
         ],
-        settings: &[],
-        legend: None,
-        calls_messages_by_type: false,
+        ..Game::new(Topic::PlayRaft, "play-raft", "raft")
     },
     Game {
-        topic: Topic::PlayRaftProduction,
-        id: "play-raft-production",
-        protocol: "raft-production",
         scenarios: &[
             "pre-vote",
             "check-quorum",
@@ -150,13 +157,9 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
             any("append-conflict"),
         ],
         settings: &["pre_vote", "check_quorum", "reads"],
-        legend: None,
-        calls_messages_by_type: false,
+        ..Game::new(Topic::PlayRaftProduction, "play-raft-production", "raft-production")
     },
     Game {
-        topic: Topic::PlayPaxos,
-        id: "play-paxos",
-        protocol: "paxos",
         scenarios: &[
             "next-adopts",
             "duel",
@@ -184,14 +187,9 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
             any("own-value"),
             on("Accept", "accept-reject"),
         ],
-        settings: &[],
-        legend: None,
-        calls_messages_by_type: false,
+        ..Game::new(Topic::PlayPaxos, "play-paxos", "paxos")
     },
     Game {
-        topic: Topic::PlayMultiPaxos,
-        id: "play-multi-paxos",
-        protocol: "multi-paxos",
         scenarios: &["leader-crash", "two-candidates", "gaps", "duel", "nack", "skipped-gap", "takeover"],
         mutants: &[
             "small-quorum",
@@ -204,23 +202,15 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         branches: &[any("promise"), any("majority"), any("heartbeat-reject"), any("redirect")],
         settings: &["lease"],
         legend: Some("game.legend.ties"),
-        calls_messages_by_type: false,
+        ..Game::new(Topic::PlayMultiPaxos, "play-multi-paxos", "multi-paxos")
     },
     Game {
-        topic: Topic::PlayMajorityVote,
-        id: "play-majority-vote",
-        protocol: "majority-vote",
         scenarios: &["decides", "three-values", "crash-after-decision", "plurality"],
         mutants: &["vote-twice", "decide-early", "decide-on-plurality"],
         branches: &[any("respond"), any("request-cast"), any("receive-cast")],
-        settings: &[],
-        legend: None,
-        calls_messages_by_type: false,
+        ..Game::new(Topic::PlayMajorityVote, "play-majority-vote", "majority-vote")
     },
     Game {
-        topic: Topic::PlayZab,
-        id: "play-zab",
-        protocol: "zab",
         scenarios: &["four-phases", "diff", "trunc", "snap", "sync-and-broadcast"],
         mutants: &["any-history", "commit-alone"],
         branches: &[
@@ -232,13 +222,9 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
             any("read"),
         ],
         settings: &["diff_limit"],
-        legend: None,
-        calls_messages_by_type: false,
+        ..Game::new(Topic::PlayZab, "play-zab", "zab")
     },
     Game {
-        topic: Topic::PlayPrimaryBackup,
-        id: "play-primary-backup",
-        protocol: "primary-backup",
         scenarios: &[
             "first-write",
             "failover",
@@ -260,12 +246,9 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         ],
         settings: &["acks", "reads", "fencing", "lease"],
         legend: Some("game.legend.epochs"),
-        calls_messages_by_type: false,
+        ..Game::new(Topic::PlayPrimaryBackup, "play-primary-backup", "primary-backup")
     },
     Game {
-        topic: Topic::PlayAbd,
-        id: "play-abd",
-        protocol: "abd",
         scenarios: &[
             "write-and-read",
             "concurrent-writes",
@@ -278,14 +261,11 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         ],
         mutants: &["small-quorum", "accept-older", "skip-write-back"],
         branches: &[any("respond"), on("Update", "replace")],
-        settings: &[],
         legend: Some("game.legend.unoptimised"),
         calls_messages_by_type: true,
+        ..Game::new(Topic::PlayAbd, "play-abd", "abd")
     },
     Game {
-        topic: Topic::PlayQuorumStore,
-        id: "play-quorum-store",
-        protocol: "quorum-store",
         scenarios: &["stand-ins", "flicker", "last-writer", "hint-lost", "siblings", "trees"],
         mutants: &["small-quorum", "accept-older"],
         branches: &[
@@ -298,12 +278,9 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         ],
         settings: &["versions"],
         legend: Some("game.legend.tombstone"),
-        calls_messages_by_type: false,
+        ..Game::new(Topic::PlayQuorumStore, "play-quorum-store", "quorum-store")
     },
     Game {
-        topic: Topic::PlayKafka,
-        id: "play-kafka",
-        protocol: "kafka",
         scenarios: &[
             "high-watermark",
             "min-insync",
@@ -325,13 +302,10 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
             any("follow"),
         ],
         settings: &["acks", "min_insync_replicas"],
-        legend: None,
         calls_messages_by_type: true,
+        ..Game::new(Topic::PlayKafka, "play-kafka", "kafka")
     },
     Game {
-        topic: Topic::PlayTwoPhaseCommit,
-        id: "play-two-phase-commit",
-        protocol: "two-phase-commit",
         scenarios: &[
             "commit",
             "one-no",
@@ -362,13 +336,9 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
             any("cannot-help"),
         ],
         settings: &["presume", "cooperative"],
-        legend: None,
-        calls_messages_by_type: false,
+        ..Game::new(Topic::PlayTwoPhaseCommit, "play-two-phase-commit", "two-phase-commit")
     },
     Game {
-        topic: Topic::PlayPaxosCommit,
-        id: "play-paxos-commit",
-        protocol: "paxos-commit",
         scenarios: &[
             "manager-dies",
             "told-one",
@@ -390,9 +360,9 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
             on("Phase1a", "nack"),
             on("Phase1b", "choose"),
         ],
-        settings: &[],
         legend: Some("game.legend.ballots"),
         calls_messages_by_type: true,
+        ..Game::new(Topic::PlayPaxosCommit, "play-paxos-commit", "paxos-commit")
     },
 ];
 

@@ -19,10 +19,8 @@ pub(super) fn require(holds: bool, defect: &'static str) -> Result<(), &'static 
 
 /// Returns the first defect among the causes of something that was the case right after the event `until`.
 pub(super) fn check_causes(run: &LiveRun, causes: &[Cause], until: StepId) -> Result<(), &'static str> {
-    require(
-        causes.len() <= CAUSES_MAX && causes.is_sorted_by_key(|cause| cause.event),
-        "too many causes, or out of order",
-    )?;
+    let is_sorted = causes.is_sorted_by_key(|cause| cause.event);
+    require(causes.len() <= CAUSES_MAX && is_sorted, "too many causes, or out of order")?;
     causes.iter().try_for_each(|cause| check_cause(run, cause, until))
 }
 

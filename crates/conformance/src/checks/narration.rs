@@ -125,23 +125,17 @@ fn check(run: &LiveRun, step: &Step) -> Result<(), &'static str> {
     let sentence_count = english(run, step).matches(". ").count() + 1;
     require(sentence_count <= 2, "a step has more than two sentences")?;
     require(has_happened(run, world, step), "a step's change is not in the journal")?;
-    require(
-        step.causes.iter().all(|cause| is_translatable(&cause.text())),
-        "a cause lacks a translation or an argument",
-    )?;
+    let are_causes_translatable = step.causes.iter().all(|cause| is_translatable(&cause.text()));
+    require(are_causes_translatable, "a cause lacks a translation or an argument")?;
     check_causes(run, &step.causes, step.change.event)?;
-    require(
-        step.reason.as_ref().is_none_or(|reason| reason_holds(run, world, step, reason)),
-        "a step's reason does not hold",
-    )?;
+    let is_reason_true = step.reason.as_ref().is_none_or(|reason| reason_holds(run, world, step, reason));
+    require(is_reason_true, "a step's reason does not hold")?;
     let is_told =
         matches!(step.change.kind, ChangeKind::Situation(_)) || matches!(step.reason, Some(Reason::Situation(_)));
     let blocked =
         run.setup().spec.inspector().situation(world).filter(|situation| is_told && situation.id == "blocked");
-    require(
-        blocked.is_none_or(|blocked| outlasts_flights(run, world, &blocked)),
-        "a message in flight releases a blocked node",
-    )
+    let stays_blocked = blocked.is_none_or(|blocked| outlasts_flights(run, world, &blocked));
+    require(stays_blocked, "a message in flight releases a blocked node")
 }
 
 /// Returns whether a text and its parts have templates, with an argument for each placeholder.

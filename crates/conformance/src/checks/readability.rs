@@ -3,6 +3,7 @@
 //! A card is the box that represents a process. A track is the drawing of one message on its route from sender to
 //! receiver. The message appears as an arrow, as a dot, or as a token (a small picture of the message's content).
 
+use super::agreement::Defects;
 use super::diagrams::ROOM_ADVICE;
 use crate::figures::{LANGUAGES, SCREENS, VIEWS, sampled_views, with_wording};
 use crate::scenarios::{open_listed, seek};
@@ -13,7 +14,7 @@ use consistory_scene::figure::{Figure, Layout, MessageLayer, ROUTE_LENGTH_MIN, T
 use consistory_scene::{Delivery, Flight, Rect, Text};
 use consistory_session::export::svg::{Colours, Snapshot};
 use consistory_session::{Session, scenarios_of};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The minimum length of a route that starts and ends inside cards, such as a route from one log to the log below it.
 /// This is the height of one log plus a gap with room for a label.
@@ -77,9 +78,12 @@ fn step_defects(
             for (screen, viewport) in screens {
                 let figure = if screen == largest_screen { &largest } else { &snapshot.figure(viewport, wording) };
                 let name = format!("{step_name}.{screen}.{}", language.tag());
-                let missing_subject = expected.difference(&subjects(figure, &caption)).next().cloned();
                 let layer = snapshot.messages(figure, wording);
-                for (problem, example) in problems(session, viewport, missing_subject, figure, &layer) {
+                let mut problems = problems(session, viewport, figure, &layer);
+                if let Some(subject) = expected.difference(&subjects(figure, &caption)).next() {
+                    problems.insert("something that the caption names is left out", subject.clone());
+                }
+                for (problem, example) in problems {
                     defects.push(format!("{name}: {problem} ({example}); {ROOM_ADVICE}"));
                 }
                 if let Some(pictures) = &suite.pictures {
@@ -112,22 +116,11 @@ fn export_defects(suite: &Suite, step_name: &str, session: &dyn Session, step_nu
     defects
 }
 
-/// Returns the ways in which a picture is hard to read, each with an example. `missing_subject` is something that the
-/// caption names and the figure leaves out.
-fn problems(
-    session: &dyn Session,
-    viewport: Viewport,
-    missing_subject: Option<String>,
-    figure: &Figure,
-    layer: &MessageLayer,
-) -> BTreeMap<&'static str, String> {
+/// Returns the ways in which a picture is hard to read, each with an example.
+fn problems(session: &dyn Session, viewport: Viewport, figure: &Figure, layer: &MessageLayer) -> Defects {
     let layout = &figure.layout;
-    let mut problems = BTreeMap::new();
-    let mut report = |problem, example: Option<String>| {
-        if let Some(example) = example {
-            problems.insert(problem, example);
-        }
-    };
+    let mut problems = Defects::new();
+    let mut report = |problem, example: Option<String>| problems.extend(example.map(|example| (problem, example)));
 
     let flights = &session.scene().flights;
     // A message that has reached a paused node is counted on its card instead.
@@ -150,7 +143,6 @@ fn problems(
 
     let excess = layout.height - viewport.height;
     report("the figure is taller than the view", (excess > HEIGHT_TOLERANCE).then(|| format!("{excess:.0} px")));
-    report("something that the caption names is left out", missing_subject);
     problems.extend(collisions(session, figure, layer));
     problems
 }
@@ -166,18 +158,10 @@ fn is_too_short(track: &Track, layout: &Layout) -> bool {
 }
 
 /// Returns what overlaps, is cut off or is too small in a picture, each with an example.
-pub(super) fn collisions(
-    session: &dyn Session,
-    figure: &Figure,
-    layer: &MessageLayer,
-) -> BTreeMap<&'static str, String> {
+pub(super) fn collisions(session: &dyn Session, figure: &Figure, layer: &MessageLayer) -> Defects {
     let Figure { layout, drawing, .. } = figure;
-    let mut problems = BTreeMap::new();
-    let mut report = |problem, example: Option<String>| {
-        if let Some(example) = example {
-            problems.insert(problem, example);
-        }
-    };
+    let mut problems = Defects::new();
+    let mut report = |problem, example: Option<String>| problems.extend(example.map(|example| (problem, example)));
     // The areas that a label or a dot must not cover. These are the cards and the texts, plus each label once it has
     // been checked.
     let mut occupied: Vec<Rect> =

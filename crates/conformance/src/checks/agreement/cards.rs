@@ -15,11 +15,7 @@ use consistory_session::export::Wording;
 /// Returns the defects of a frame's cards. `previous` is the frame that was checked before it.
 pub(super) fn defects(run: &LiveRun, frame: &Frame, previous: Option<&Frame>, wording: &Wording<'_>) -> Defects {
     let mut defects = Defects::new();
-    let mut report = |defect, example: Option<String>| {
-        if let Some(example) = example {
-            defects.insert(defect, example);
-        }
-    };
+    let mut report = |defect, example: Option<String>| defects.extend(example.map(|example| (defect, example)));
     report("a side's majority is miscounted", miscounted_side(frame).map(wording.sentence));
     report("a request does not show on its client", hidden_request(run, frame, wording).map(wording.name));
     report("the description disagrees with an entry", misdescribed_entry(frame, wording));

@@ -30,17 +30,12 @@ const ACTIONS: usize = 8;
 const CHECKED_SCREENS: [(&str, Viewport); 2] = [PHONE_SCREEN, DESKTOP_SCREEN];
 
 /// The defects of a frame. Maps the description of each kind of defect to an example of it.
-type Defects = BTreeMap<&'static str, String>;
-
-/// How often one kind of defect has occurred.
-struct Occurrences {
-    frames: usize,
-    first_example: String,
-}
+pub(super) type Defects = BTreeMap<&'static str, String>;
 
 /// Checks a frame after each random action and each wait. Each kind of defect is reported once, with its first example.
 pub fn diagrams_agree_with_random_play(suite: &Suite) -> Vec<String> {
-    let mut by_defect: BTreeMap<&str, Occurrences> = BTreeMap::new();
+    // For each kind of defect, an example from each frame that has it.
+    let mut examples: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for (seed, mut play) in RandomPlay::series(suite.spec.id, SEEDS) {
         let language = if seed % 2 == 0 { Language::Chinese } else { Language::English };
         let mut viewer = Viewer::new(suite, language);
@@ -48,9 +43,7 @@ pub fn diagrams_agree_with_random_play(suite: &Suite) -> Vec<String> {
         for frame_number in 0..=2 * ACTIONS {
             let name = format!("{}.play-{seed}.{frame_number}", suite.spec.id);
             for (defect, example) in viewer.check_frame(&name, &play.session) {
-                let first_example = format!("{name}, {example}");
-                let occurrences = by_defect.entry(defect).or_insert(Occurrences { frames: 0, first_example });
-                occurrences.frames += 1;
+                examples.entry(defect).or_default().push(format!("{name}, {example}"));
             }
             // Actions and waits alternate.
             if frame_number % 2 == 0 {
@@ -60,10 +53,7 @@ pub fn diagrams_agree_with_random_play(suite: &Suite) -> Vec<String> {
             }
         }
     }
-    by_defect
-        .into_iter()
-        .map(|(defect, Occurrences { frames, first_example })| format!("{defect} in {frames} frames ({first_example})"))
-        .collect()
+    examples.into_iter().map(|(defect, all)| format!("{defect} in {} frames ({})", all.len(), all[0])).collect()
 }
 
 /// Checks successive frames of a run. It keeps the previous frame, to compare the next one with it.

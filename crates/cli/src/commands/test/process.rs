@@ -1,9 +1,9 @@
 //! A node's process. It is killed when its [`Process`] is dropped, or when this command ends.
 
+#[cfg(unix)]
 use super::cleanup::Cleanup;
 use super::pipes::{Input, read_lines};
 use consistory_programs::{LINE_BYTES_MAX, Output};
-#[cfg(unix)]
 use serde::de::IgnoredAny;
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::{Duration, Instant};

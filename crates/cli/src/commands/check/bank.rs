@@ -15,9 +15,7 @@ const TOTAL: &str = "bank";
 pub(super) fn check_invariants(arguments: &Check, parsed: &ParsedHistory) -> Result<Option<Status>, CliError> {
     let invariants = input::invariants(arguments, parsed)?;
     if let Some(violation) = invariants.find_violation(&parsed.history) {
-        let why = violation.told.to_string();
-        let verdict = Verdict::Invalid { conflict: violation.reads };
-        let report = Report { why: Some(&why), ..Report::new(TOTAL, &verdict) };
+        let report = Report::new(TOTAL, Verdict::Invalid { conflict: violation.reads }).because(&violation.told);
         return print_invariant(arguments, parsed, &report).map(Some);
     }
     if let Some(model) = arguments.model {
@@ -30,16 +28,15 @@ pub(super) fn check_invariants(arguments: &Check, parsed: &ParsedHistory) -> Res
         };
     }
     let is_read = parsed.history.operations().iter().any(|one| one.is_read_only() && one.returned().is_some());
-    let (verdict, why) = if !is_read {
+    let report = if !is_read {
         let why = "no read of the balances succeeded; end the history with one";
-        (Verdict::Undecided { reason: Reason::Empty }, Some(why))
+        Report::new(TOTAL, Verdict::Undecided { reason: Reason::Empty }).because(&why)
     } else if invariants.total.is_some() {
-        (Verdict::Valid { witness: Vec::new() }, None)
+        Report { checked: rules(&invariants), ..Report::new(TOTAL, Verdict::Valid { witness: Vec::new() }) }
     } else {
         let why = "the reads agree, but the expected total is unknown; add --total or --initial";
-        (Verdict::Undecided { reason: Reason::Ambiguous }, Some(why))
+        Report::new(TOTAL, Verdict::Undecided { reason: Reason::Ambiguous }).because(&why)
     };
-    let report = Report { why, checked: &rules(&invariants), ..Report::new(TOTAL, &verdict) };
     print_invariant(arguments, parsed, &report).map(Some)
 }
 

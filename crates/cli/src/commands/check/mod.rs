@@ -10,7 +10,7 @@ mod report;
 
 use crate::arguments::Check;
 use crate::output::{CliError, Status, print};
-use consistory_checks::{Anomaly, Case, ConsistencyModel, Model, Object, Reason, Verdict};
+use consistory_checks::{Case, ConsistencyModel, Model, Object, Reason, Verdict};
 use consistory_histories::{ParsedHistory, Workload};
 use consistory_session::analysis::culprit::{Culprit, with_dequeues};
 use deadline::Output;
@@ -27,8 +27,7 @@ pub(crate) fn execute(arguments: &Check) -> Result<Status, CliError> {
         Input::Logs(history) => return logs::report(arguments, &history),
     };
     if let Some(ids) = parsed.check_unique_ids() {
-        let (why, verdict) = (ids.summary.to_string(), ids.verdict());
-        return print_invariant(arguments, &parsed, &Report { why: Some(&why), ..Report::new("unique-ids", &verdict) });
+        return print_invariant(arguments, &parsed, &Report::new("unique-ids", ids.verdict()).because(&ids.summary));
     }
     // The type of object cannot be detected from an empty history.
     if arguments.object.is_none() && !is_empty(&parsed) {
@@ -47,31 +46,16 @@ pub(crate) fn execute(arguments: &Check) -> Result<Status, CliError> {
     Ok(status)
 }
 
-/// A verdict and its explanation.
-struct Findings {
-    verdict: Verdict,
-    why: Option<String>,
-    anomalies: Vec<Anomaly>,
-    culprit: Option<Culprit>,
-}
-
-impl Findings {
-    /// Returns a verdict without an explanation.
-    fn of(verdict: Verdict) -> Self {
-        Self { verdict, why: None, anomalies: Vec::new(), culprit: None }
-    }
-}
-
 /// Checks the history and explains the verdict, within the budget.
 fn check(arguments: &Check, parsed: &ParsedHistory, model: ConsistencyModel) -> Output {
     let case = Case { history: &parsed.history, object: parsed.subject.object(), initial: &parsed.initial };
-    let output = |report: Report<'_>| render(arguments, parsed, &report);
+    let output = |report: &Report| render(arguments, parsed, report);
     if is_empty(parsed) {
-        return output(Report::new(model.id(), &Verdict::Undecided { reason: Reason::Empty }));
+        return output(&Report::new(model.id(), Verdict::Undecided { reason: Reason::Empty }));
     }
-    let undecided = output(Report::new(model.id(), &Verdict::Undecided { reason: Reason::Budget }));
+    let undecided = output(&Report::new(model.id(), Verdict::Undecided { reason: Reason::Budget }));
     let allowed = Duration::from_micros(arguments.budget);
-    let findings = deadline::run_within(allowed, undecided, |budget, update| {
+    let report = deadline::run_within(allowed, undecided, |budget, update| {
         let (verdict, why) = if arguments.no_explain {
             (model.decide(case, budget), None)
         } else if model == Model::Eventual.into() {
@@ -80,29 +64,24 @@ fn check(arguments: &Check, parsed: &ParsedHistory, model: ConsistencyModel) -> 
             (with_dequeues(case, model.check(case, budget)), None)
         };
         if let Some(doubt) = parsed.gaps.doubt(case, model, &verdict, budget) {
-            return Findings { why: Some(doubt.why.to_string()), ..Findings::of(doubt.verdict()) };
+            return Report::new(model.id(), doubt.verdict()).because(&doubt.why);
         }
+        let mut report = Report { why, ..Report::new(model.id(), verdict) };
         if arguments.no_explain || model == Model::Eventual.into() {
-            return Findings { why, ..Findings::of(verdict) };
+            return report;
         }
-        let mut anomalies = Vec::new();
-        if verdict.is_valid() == Some(false) {
-            update(output(Report::new(model.id(), &verdict)));
+        if report.verdict.is_valid() == Some(false) {
+            update(output(&report));
             if case.object == Object::Transactions {
-                anomalies = model.anomalies(case, &verdict, budget);
-                update(output(Report { anomalies: &anomalies, ..Report::new(model.id(), &verdict) }));
+                report.anomalies = model.anomalies(case, &report.verdict, budget);
+                update(output(&report));
             }
         }
-        let first = model.first_unexplained(case, &verdict, budget);
-        let culprit = first.map(|first| Culprit::new(case, model, &verdict, first, *budget));
-        Findings { verdict, why: None, anomalies, culprit }
+        let first = model.first_unexplained(case, &report.verdict, budget);
+        report.culprit = first.map(|first| Culprit::new(case, model, &report.verdict, first, *budget));
+        report
     });
-    output(Report {
-        why: findings.why.as_deref(),
-        anomalies: &findings.anomalies,
-        culprit: findings.culprit.as_ref(),
-        ..Report::new(model.id(), &findings.verdict)
-    })
+    output(&report)
 }
 
 fn is_empty(parsed: &ParsedHistory) -> bool {

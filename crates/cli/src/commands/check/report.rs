@@ -20,36 +20,33 @@ const INLINE_MAX: usize = 60;
 const VALUE_CHARS_MAX: usize = 1_000;
 
 /// The result to print.
-#[derive(Clone, Copy)]
-pub(super) struct Report<'v> {
-    pub(super) model: &'v str,
-    pub(super) verdict: &'v Verdict,
+pub(super) struct Report {
+    pub(super) model: &'static str,
+    pub(super) verdict: Verdict,
     /// An explanation of the verdict, if there is one.
-    pub(super) why: Option<&'v str>,
-    pub(super) anomalies: &'v [Anomaly],
-    pub(super) culprit: Option<&'v Culprit>,
+    pub(super) why: Option<String>,
+    pub(super) anomalies: Vec<Anomaly>,
+    pub(super) culprit: Option<Culprit>,
     /// The anomalies that were looked for, if `model` is not a consistency model that defines them.
-    pub(super) checked: &'v [&'v str],
+    pub(super) checked: Vec<&'static str>,
 }
 
-impl<'v> Report<'v> {
+impl Report {
     /// Creates a report of only a verdict.
-    pub(super) fn new(model: &'v str, verdict: &'v Verdict) -> Self {
-        Self { model, verdict, why: None, anomalies: &[], culprit: None, checked: &[] }
+    pub(super) fn new(model: &'static str, verdict: Verdict) -> Self {
+        Self { model, verdict, why: None, anomalies: Vec::new(), culprit: None, checked: Vec::new() }
+    }
+
+    /// Adds an explanation of the verdict.
+    pub(super) fn because(self, why: &impl ToString) -> Self {
+        Self { why: Some(why.to_string()), ..self }
     }
 }
 
 /// Prints the verdict on an invariant. It is undecided if a skipped part of the file could hide a violation.
-pub(super) fn print_invariant(
-    arguments: &Check,
-    parsed: &ParsedHistory,
-    report: &Report<'_>,
-) -> Result<Status, CliError> {
-    let Output { text, status } = match parsed.gaps.doubt_about_invariant(report.verdict) {
-        Some(doubt) => {
-            let why = doubt.why.to_string();
-            render(arguments, parsed, &Report { why: Some(&why), ..Report::new(report.model, &doubt.verdict()) })
-        }
+pub(super) fn print_invariant(arguments: &Check, parsed: &ParsedHistory, report: &Report) -> Result<Status, CliError> {
+    let Output { text, status } = match parsed.gaps.doubt_about_invariant(&report.verdict) {
+        Some(doubt) => render(arguments, parsed, &Report::new(report.model, doubt.verdict()).because(&doubt.why)),
         None => render(arguments, parsed, report),
     };
     print(&text)?;
@@ -74,15 +71,15 @@ pub(super) fn status(verdict: &Verdict) -> Status {
 }
 
 /// Formats a verdict as the arguments ask.
-pub(super) fn render(arguments: &Check, parsed: &ParsedHistory, report: &Report<'_>) -> Output {
-    let status = status(report.verdict);
-    let without_evidence = match report.verdict {
+pub(super) fn render(arguments: &Check, parsed: &ParsedHistory, report: &Report) -> Output {
+    let Report { model, verdict, why, anomalies, culprit, checked } = report;
+    let status = status(verdict);
+    let without_evidence = match verdict {
         Verdict::Valid { .. } => Verdict::Valid { witness: Vec::new() },
         Verdict::Invalid { .. } => Verdict::Invalid { conflict: Vec::new() },
         Verdict::Undecided { reason } => Verdict::Undecided { reason: *reason },
     };
-    let verdict = if arguments.no_explain { &without_evidence } else { report.verdict };
-    let Report { model, why, anomalies, culprit, checked, .. } = *report;
+    let verdict = if arguments.no_explain { &without_evidence } else { verdict };
     if arguments.json {
         let mut json = to_json(parsed, model, verdict);
         if let Some(culprit) = culprit {
@@ -104,8 +101,7 @@ pub(super) fn render(arguments: &Check, parsed: &ParsedHistory, report: &Report<
     let line = |operation: &Operation| format_operation(operation, parsed);
     let anomalies = anomalies::format_text(arguments.model, anomalies, &parsed.history, &line);
     let notes = input::format_notes(&parsed.notes, &parsed.passed_over);
-    let text =
-        format_text(parsed, &Report { verdict, ..*report }) + &format_checked(verdict, checked) + &anomalies + &notes;
+    let text = format_text(parsed, report, verdict) + &format_checked(verdict, checked) + &anomalies + &notes;
     Output { text, status }
 }
 
@@ -215,8 +211,8 @@ fn format_operation(operation: &Operation, parsed: &ParsedHistory) -> String {
     format!("  process {:<4} {function}{key} {value}{result}", escape_line(&parsed.process_name(operation.process)))
 }
 
-fn format_text(parsed: &ParsedHistory, report: &Report<'_>) -> String {
-    let Report { model, verdict, why, culprit, .. } = *report;
+fn format_text(parsed: &ParsedHistory, Report { model, why, culprit, .. }: &Report, verdict: &Verdict) -> String {
+    let why = why.as_deref();
     let operations = parsed.history.operations();
     let count = counted(operations.len(), "operation");
     let conflict = match verdict {

@@ -84,13 +84,9 @@ fn bind(compiled: &Path) -> Result<(String, Vec<u8>)> {
     let wasm_file = folder.join("final.wasm");
     if !files::is_newer(&script_file, &[compiled, &std::env::current_exe()?]) {
         let (script, wasm) = bindgen::run(compiled, &folder)?;
-        repository::write(&wasm_file, &webkit::pad_results(&read(&wasm)?)?)?;
+        repository::write(&wasm_file, &webkit::pad_results(&repository::read(&wasm)?)?)?;
         // The script comes last, so that an interrupted build is repeated.
         repository::write(&script_file, script.as_bytes())?;
     }
-    Ok((repository::read_text(&script_file)?, read(&wasm_file)?))
-}
-
-pub(crate) fn read(wasm: &Path) -> Result<Vec<u8>> {
-    std::fs::read(wasm).with_context(|| format!("could not read {}", wasm.display()))
+    Ok((repository::read_text(&script_file)?, repository::read(&wasm_file)?))
 }

@@ -11,7 +11,7 @@ use consistory_site::{gzip, page_in_one_file};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
-use crate::{manual, native_tests, process, progress, repository};
+use crate::{manual, native_tests, process, progress, repository, tidy};
 
 /// The name of the single-file page in the archive.
 const SINGLE_FILE_PAGE: &str = "consistory.html";
@@ -80,23 +80,6 @@ fn with_page_links(index: &str) -> Result<String> {
     Ok([before, PAGE_LINKS, after].concat())
 }
 
-/// Returns the path from `folder`, with `prefix` before it, and the content of every file below that folder.
-fn files_below(folder: &Path, prefix: &str) -> Result<Vec<(String, Vec<u8>)>> {
-    let mut files = Vec::new();
-    for entry in std::fs::read_dir(folder).with_context(|| format!("could not read {}", folder.display()))? {
-        let entry = entry?;
-        let path = entry.path();
-        let name = format!("{prefix}{}", entry.file_name().display());
-        if path.is_dir() {
-            files.extend(files_below(&path, &format!("{name}/"))?);
-        } else {
-            files.push((name, std::fs::read(&path).with_context(|| format!("could not read {}", path.display()))?));
-        }
-    }
-    files.sort();
-    Ok(files)
-}
-
 fn pack(site: &Path, single_file: &str, archive: &Path) -> Result<()> {
     let file = File::create(archive).with_context(|| format!("could not create {}", archive.display()))?;
     let mut zip = ZipWriter::new(file);
@@ -106,7 +89,8 @@ fn pack(site: &Path, single_file: &str, archive: &Path) -> Result<()> {
         zip.start_file(name, options)?;
         Ok(zip.write_all(bytes)?)
     };
-    for (name, bytes) in &files_below(site, "")? {
+    for name in &tidy::paths_below(site)? {
+        let bytes = &repository::read(&site.join(name))?;
         add(name, bytes, deflated)?;
         if Path::new(name)
             .extension()

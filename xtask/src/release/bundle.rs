@@ -14,7 +14,7 @@ use crate::release::loader::ChunkUsers;
 use crate::release::{PROTOCOL_PREFIX, import_names, optimise, split};
 use crate::repository::{read_text, write};
 use crate::tools::{ESBUILD, ESBUILD_TARGET};
-use crate::{process, repository};
+use crate::{process, repository, tidy};
 
 /// Builds the page's files from its compiled wasm and that of the history editor into `dist/`. Returns the split points that load each chunk.
 pub(crate) fn run(compiled: &Path, history_editor: &Path) -> Result<ChunkUsers> {
@@ -26,23 +26,30 @@ pub(crate) fn run(compiled: &Path, history_editor: &Path) -> Result<ChunkUsers> 
         *bytes = pad_results(bytes)?;
     }
     ensure_no_tools([&wasm].into_iter().chain(chunks.iter().map(|(_, bytes)| bytes)))?;
-    let bundle = Bundle { script, link: read_text(&split::folder().join(split::LINK_SCRIPT))? };
-    let hash = content_hash(&[&wasm, bundle.script.as_bytes(), bundle.link.as_bytes()], &chunks);
+    let link = read_text(&split::folder().join(split::LINK_SCRIPT))?;
+    let hash = content_hash(&[&wasm, script.as_bytes(), link.as_bytes()], &chunks);
     let name = |suffix: &str| format!("consistory-{hash:016x}{suffix}");
     let script_name = name(".js");
     let wasm_name = name("_bg.wasm");
     let link_name = name("-link.js");
-    let bundle = bundle.renamed(&script_name, &link_name, &chunks, &name);
+
+    // The wasm-bindgen script and the link script that loads the chunks import each other.
+    // Only the import path changes. The same string is also a key of the wasm import object, and must stay.
+    let imported = |file: &str| format!("from \"./{file}\"");
+    let script = script.replace(&imported(split::LINK_SCRIPT), &imported(&link_name));
+    let mut link = link.replace(split::PAGE_SCRIPT, &format!("./{script_name}"));
 
     // The files are staged outside `dist/`, which may be being served during the build.
     let folder = repository::root().join("target/page-files");
     repository::empty(&folder)?;
     for (old, bytes) in &chunks {
-        write(&folder.join(name(&format!("-{old}"))), bytes)?;
+        let new = name(&format!("-{old}"));
+        link = link.replace(&format!("./{old}"), &format!("./{new}"));
+        write(&folder.join(new), bytes)?;
     }
     write(&folder.join(&wasm_name), &wasm)?;
-    write(&folder.join(&script_name), bundle.script.as_bytes())?;
-    write(&folder.join(&link_name), bundle.link.as_bytes())?;
+    write(&folder.join(&script_name), script.as_bytes())?;
+    write(&folder.join(&link_name), link.as_bytes())?;
     HtmlTemplate::read()?.with_service_worker().assemble(repository::root(), &folder, &script_name, &wasm_name)?;
     write(&folder.join(SERVICE_WORKER), read_text(&repository::root().join("src").join(SERVICE_WORKER))?.as_bytes())?;
     if ESBUILD.is_obtainable() {
@@ -107,31 +114,6 @@ fn protocol_files(chunk_users: &ChunkUsers) -> Vec<String> {
     lines.into_values().collect()
 }
 
-/// The wasm-bindgen script and the link script that loads the chunks. They import each other.
-struct Bundle {
-    script: String,
-    link: String,
-}
-
-impl Bundle {
-    fn renamed(
-        self,
-        script_name: &str,
-        link_name: &str,
-        chunks: &[(String, Vec<u8>)],
-        name: &impl Fn(&str) -> String,
-    ) -> Self {
-        // Only the import path changes. The same string is also a key of the wasm import object, and must stay.
-        let imported = |file: &str| format!("from \"./{file}\"");
-        let script = self.script.replace(&imported(split::LINK_SCRIPT), &imported(link_name));
-        let mut link = self.link.replace(split::PAGE_SCRIPT, &format!("./{script_name}"));
-        for (old, _) in chunks {
-            link = link.replace(&format!("./{old}"), &format!("./{}", name(&format!("-{old}"))));
-        }
-        Self { script, link }
-    }
-}
-
 /// Bundles the two scripts into one, and minifies every script and style sheet.
 fn minify(dist: &Path, script: &str, link: &str) -> Result<()> {
     let esbuild = |arguments: &[&str], input: &Path| {
@@ -144,11 +126,10 @@ fn minify(dist: &Path, script: &str, link: &str) -> Result<()> {
     };
     esbuild(&["--bundle", "--format=esm"], &dist.join(script))?;
     std::fs::remove_file(dist.join(link)).with_context(|| format!("could not remove {link}"))?;
-    let entries = std::fs::read_dir(dist).with_context(|| format!("could not read {}", dist.display()))?;
-    for entry in entries {
-        let path = entry?.path();
+    for name in tidy::paths_below(dist)? {
+        let path = dist.join(&name);
         match path.extension().and_then(|extension| extension.to_str()) {
-            Some("js") if file_name(&path) != script => esbuild(&[], &path)?,
+            Some("js") if name != script => esbuild(&[], &path)?,
             Some("css") => esbuild(&[], &path)?,
             Some(_) | None => {}
         }

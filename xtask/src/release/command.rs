@@ -1,7 +1,7 @@
 //! `cargo xtask release --command`: packs the fully optimised `consistory` command for the current platform.
 
 use std::env::consts::{ARCH, OS};
-use std::fs::{self, File};
+use std::fs::File;
 use std::io::Write;
 use std::path::Path;
 use std::process::Command;
@@ -34,7 +34,7 @@ fn pack(program: &Path, archive: &Path) -> Result<()> {
     let mut add = |path: &Path, permissions: u32| -> Result<()> {
         let options = SimpleFileOptions::default().compression_method(CompressionMethod::Deflated);
         zip.start_file(path.file_name().unwrap_or_default().to_string_lossy(), options.unix_permissions(permissions))?;
-        let content = fs::read(path).with_context(|| format!("could not read {}", path.display()))?;
+        let content = repository::read(path)?;
         zip.write_all(&content)?;
         Ok(())
     };
@@ -54,7 +54,7 @@ mod tests {
     fn the_archive_has_an_executable_command_and_its_licences() {
         let folder = tempfile::tempdir().unwrap();
         let program = folder.path().join("consistory");
-        fs::write(&program, "program").unwrap();
+        std::fs::write(&program, "program").unwrap();
         let archive = folder.path().join("command.zip");
         pack(&program, &archive).unwrap();
 

@@ -6,9 +6,9 @@ use anyhow::{Result, ensure};
 use consistory_site::gzip;
 
 use super::{BINARYEN, optimise};
+use crate::page::bindgen;
 use crate::page::files::content_hash;
 use crate::page::webkit::pad_results;
-use crate::page::{bindgen, read};
 use crate::{process, repository};
 
 pub(super) const PACKAGE: &str = "consistory-history-editor";
@@ -21,7 +21,7 @@ pub(super) fn add(compiled: &Path, folder: &Path) -> Result<()> {
     if BINARYEN.is_obtainable() {
         process::run(&mut optimise::command(&wasm, &wasm))?;
     }
-    let wasm = pad_results(&read(&wasm)?)?;
+    let wasm = pad_results(&repository::read(&wasm)?)?;
     let name = format!("{STEM}-{:016x}.wasm", content_hash(&[&wasm], &[]));
     ensure!(script.contains("function __wbg_init("), "wasm-bindgen has renamed the function that starts a module");
     let script = format!("{script}\n__wbg_init({{ module_or_path: new URL(\"{name}\", import.meta.url) }});\n");

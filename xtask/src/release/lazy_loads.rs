@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::path::Path;
 
-use anyhow::{Context, Result, anyhow};
+use anyhow::{Result, anyhow};
 
 use crate::release::first_load::{Quality, brotli_size};
 use crate::release::loader::ChunkUsers;
+use crate::repository;
 
 /// The download of each split point, keyed by its name.
 #[derive(Debug, Default)]
@@ -35,7 +36,7 @@ impl fmt::Display for LazyLoads {
 pub(crate) fn measure(dist: &Path, chunk_users: &ChunkUsers, quality: Quality) -> Result<LazyLoads> {
     let compressed_size = |file: &String| {
         let path = dist.join(file);
-        let content = std::fs::read(&path).with_context(|| format!("could not read {}", path.display()))?;
+        let content = repository::read(&path)?;
         brotli_size(&content, quality)
     };
     // Brotli at the quality that a host uses takes a second for a large file, so files are compressed in parallel.

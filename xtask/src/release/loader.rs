@@ -10,7 +10,7 @@ use crate::progress;
 use crate::release::chunks::{self, Chunk};
 use crate::release::merge::{self, merge};
 use crate::release::split::LINK_SCRIPT;
-use crate::repository::{read_text, write};
+use crate::repository::{read, read_text, write};
 
 /// The modules that each split point needs, as reported by the splitter, keyed by split point.
 pub(crate) type Dependencies = BTreeMap<String, Vec<String>>;
@@ -23,13 +23,9 @@ pub(crate) type ChunkUsers = BTreeMap<String, BTreeSet<String>>;
 
 /// Merges the modules in `folder` and rewrites the link script. Returns the split points that load each chunk.
 pub(crate) fn run(folder: &Path, dependencies: &Dependencies) -> Result<ChunkUsers> {
-    let read = |module: &str| {
-        let file = folder.join(format!("{module}.wasm"));
-        std::fs::read(&file).with_context(|| format!("could not read {}", file.display()))
-    };
     let (mut unmerged, mut contents) = (Vec::new(), BTreeMap::new());
     for (module, users) in users_by_module(dependencies) {
-        let bytes = read(module)?;
+        let bytes = read(&folder.join(format!("{module}.wasm")))?;
         unmerged.push(Chunk { modules: vec![module], users, size: merge::payload_size(&bytes)? });
         contents.insert(module, bytes);
     }

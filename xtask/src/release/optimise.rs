@@ -5,7 +5,7 @@ use std::process::Command;
 
 use anyhow::{Result, anyhow};
 
-use crate::page::{bindgen, read};
+use crate::page::bindgen;
 use crate::release::bundle::file_name;
 use crate::release::{BINARYEN, split};
 use crate::{process, repository};
@@ -25,9 +25,9 @@ pub(crate) fn run() -> Result<Output> {
     let (script, main) = bindgen::run(&split::main(), &repository::root().join("target/page-bound"))?;
     let chunks = split::chunks()?;
     let main = if BINARYEN.is_obtainable() { optimise(&main, &chunks)? } else { main };
-    let chunk = |path: &PathBuf| Ok((file_name(path), read(path)?));
+    let chunk = |path: &PathBuf| Ok((file_name(path), repository::read(path)?));
     let chunks = chunks.iter().map(chunk).collect::<Result<_>>()?;
-    Ok(Output { script, wasm: read(&main)?, chunks })
+    Ok(Output { script, wasm: repository::read(&main)?, chunks })
 }
 
 /// Returns the command that optimises a module which still has the names of its functions.

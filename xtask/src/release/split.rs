@@ -6,9 +6,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow};
 
-use crate::release::loader;
-use crate::release::loader::ChunkUsers;
-use crate::repository;
+use crate::release::loader::{self, ChunkUsers};
+use crate::{repository, tidy};
 
 /// The file name of the main module, which is part of the first load.
 const MAIN: &str = "main.wasm";
@@ -31,7 +30,7 @@ pub(crate) fn main() -> PathBuf {
 pub(crate) fn run(input: &Path) -> Result<ChunkUsers> {
     let folder = folder();
     repository::empty(&folder)?;
-    let wasm = std::fs::read(input).with_context(|| format!("could not read {}", input.display()))?;
+    let wasm = repository::read(input)?;
     let main = main();
     let mut options = wasm_split_cli_support::Options::new(&wasm);
     options.output_dir = &folder;
@@ -47,11 +46,6 @@ pub(crate) fn run(input: &Path) -> Result<ChunkUsers> {
 /// Returns the paths of the chunks, sorted.
 pub(crate) fn chunks() -> Result<Vec<PathBuf>> {
     let folder = folder();
-    let entries = std::fs::read_dir(&folder).with_context(|| format!("could not read {}", folder.display()))?;
-    let files = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
-    let is_chunk =
-        |path: &PathBuf| path.extension().is_some_and(|extension| extension == "wasm") && !path.ends_with(MAIN);
-    let mut chunks: Vec<PathBuf> = files.into_iter().filter(is_chunk).collect();
-    chunks.sort();
-    Ok(chunks)
+    let files = tidy::paths_below(&folder)?.into_iter().filter(|name| name != MAIN).map(|name| folder.join(name));
+    Ok(files.filter(|path| path.extension().is_some_and(|extension| extension == "wasm")).collect())
 }

@@ -21,10 +21,7 @@ fn main() -> Result<()> {
         }
     };
     for (name, bytes) in files {
-        let path = folder.join(name);
-        let parent = path.parent().unwrap_or(&folder);
-        std::fs::create_dir_all(parent).with_context(|| format!("could not create {}", parent.display()))?;
-        repository::write(&path, &bytes)?;
+        repository::write(&folder.join(name), &bytes)?;
     }
     Ok(())
 }

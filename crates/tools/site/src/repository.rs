@@ -23,11 +23,15 @@ pub fn files(folder: &Path) -> Result<Vec<(String, Vec<u8>)>> {
     let mut files = Vec::new();
     for entry in entries {
         let path = entry?.path();
-        let bytes = std::fs::read(&path).with_context(|| format!("could not read {}", path.display()))?;
-        files.push((path.file_name().unwrap_or_default().to_string_lossy().into_owned(), bytes));
+        files.push((path.file_name().unwrap_or_default().to_string_lossy().into_owned(), read(&path)?));
     }
     files.sort();
     Ok(files)
+}
+
+/// Reads a file.
+pub fn read(path: &Path) -> Result<Vec<u8>> {
+    std::fs::read(path).with_context(|| format!("could not read {}", path.display()))
 }
 
 /// Reads a UTF-8 file.

@@ -74,7 +74,7 @@ pub use link_check::check_link;
 pub use links::address::{
     extract_fragment, is_script, play_mode_of, question_of, viewer_of, with_question, with_viewer,
 };
-pub use links::codec::{codec, link_from_bytes, link_from_versioned_bytes};
+pub use links::codec::{codec, link_from_versioned_bytes};
 pub use links::payload::ViewState;
 pub use links::text::{pack_text, unpack_text};
 pub use live::{LiveRun, TracedStep, message_label, sandbox};

@@ -53,11 +53,6 @@ impl ComparisonRun {
         &self.entries
     }
 
-    /// Returns one participant's run in the scenario language, or `None` if the index is out of range.
-    pub fn scenario_of(&self, index: usize) -> Option<String> {
-        self.entries.get(index).map(|entry| entry.session.borrow().scenario_text())
-    }
-
     /// Converts a command given in one participant's view into a statement that applies to all participants.
     pub fn statement(&self, index: usize, command: &EditCommand) -> Result<String, SessionError> {
         let session = self.entries[index].session.borrow();

@@ -68,12 +68,7 @@ impl Codec {
     }
 }
 
-/// Returns a version 1 link with a valid checksum around arbitrary bytes, for testing the decoder with hostile input.
-pub fn link_from_bytes(bytes: &[u8], flag: u8) -> String {
-    link_from_versioned_bytes('1', bytes, flag)
-}
-
-/// Returns a link of the given version with a valid checksum around arbitrary bytes.
+/// Returns a link of the given version with a valid checksum around arbitrary bytes, for testing the decoder.
 pub fn link_from_versioned_bytes(version: char, bytes: &[u8], flag: u8) -> String {
     format!("#/s/{}", seal(version, flag, bytes))
 }

@@ -8,7 +8,8 @@ use consistory_session::analysis::verdicts::check_history;
 use consistory_session::comparison::{Comparison, ComparisonRun, find};
 use consistory_session::views::history::ClientHistory;
 use consistory_session::{
-    Command, Direction, EditCommand, Session, ViewState, codec, link_from_bytes, open, open_scenario, open_text,
+    Command, Direction, EditCommand, Session, ViewState, codec, link_from_versioned_bytes, open, open_scenario,
+    open_text,
 };
 use consistory_testing::check_translated;
 
@@ -121,20 +122,20 @@ at 30ms pause n1
     let left_out: Vec<usize> = run.entries().iter().map(|entry| entry.left_out).collect();
     assert_eq!(left_out, [0, 1, 1], "no n5; no append");
     assert_eq!(run.entries()[0].contestant.print(), "raft nodes=5");
-    assert!(run.scenario_of(1).is_some_and(|text| !text.contains("crash") && text.contains("pause n1")));
-    assert!(run.scenario_of(3).is_none());
+    let text = run.entries()[1].session.borrow().scenario_text();
+    assert!(!text.contains("crash") && text.contains("pause n1"));
 }
 
 #[test]
 fn each_participant_is_an_independent_run() {
     let mut run = opened(PARTITION);
     go(&mut run, Command::Seek { to: 1_500 * MS });
-    for (index, entry) in run.entries().iter().enumerate() {
+    for entry in run.entries() {
         let session = entry.session.borrow();
         let alone = open(&session.link(ViewState::default(), codec())).expect("a link of its own");
         assert_eq!((alone.session.digest(), alone.session.now()), (session.digest(), session.now()));
         assert_eq!(alone.notice, None);
-        let text = run.scenario_of(index).expect("a participant");
+        let text = session.scenario_text();
         assert!(text.starts_with(&format!("protocol {}\nset ", entry.contestant.protocol)), "{text}");
         assert_eq!(open_scenario(&text).expect("our own text").session.digest(), session.digest());
         assert_eq!(session.seed(), 4);
@@ -345,7 +346,7 @@ fn damaged_links_give_an_error() {
     let hostile: [(&[u8], u8); 6] =
         [(b"", 0), (b"\x05hello", 0), (b"\x02hi!", 0), (b"\xff\xff\xff\xff\x0f", 0), (b"zz", 1), (b"", 2)];
     for (bytes, flag) in hostile {
-        let link = link_from_bytes(bytes, flag).replace("#/s/", "#/v/");
+        let link = link_from_versioned_bytes('1', bytes, flag).replace("#/s/", "#/v/");
         let error = open(&link).err().unwrap_or_else(|| panic!("{bytes:?} {flag} is accepted"));
         check_translated(&error);
     }

@@ -167,7 +167,7 @@ fn to_json(explored: &Exploration, scope: &Scope, scenario: Option<&str>, second
     let finding = |finding: &Violation| {
         let mut object = json!({
             "property": finding.property,
-            "kind": finding.kind.id(),
+            "kind": "always",
             "length": finding.length,
             "trace": finding.trace,
             "state": finding.state,

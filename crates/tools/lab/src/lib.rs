@@ -66,4 +66,4 @@ pub use search::{Example, SEARCH_RUNS, Search, SearchResult, SearchTarget, Trial
 pub use shrink::EditShrinker;
 pub use soak::{SoakError, SoakErrorKind, SoakReport, run_oracle, soak, soak_with_coverage};
 pub(crate) use sweep::open_seed;
-pub use sweep::{Sample, SeedOutcome, Sweep, run_seed};
+pub use sweep::{Sample, SeedOutcome, run_seed};

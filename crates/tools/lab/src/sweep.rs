@@ -1,9 +1,9 @@
-//! Runs a scenario over a range of seeds and pools its metrics.
+//! Runs a scenario with one seed of a sweep, and measures its metrics.
 //!
 //! The command and the laboratory both run their sweeps through this module. They choose the order of the runs, the
 //! threads or workers that execute them, and how many values to keep.
 
-use crate::{Indicator, Pool};
+use crate::Indicator;
 use consistory_protocol_api::Recording;
 use consistory_session::views::halt::Halt;
 use consistory_session::views::metrics::measure_loaded;
@@ -38,30 +38,6 @@ pub struct SeedOutcome {
     pub skipped_actions: usize,
     /// Its estimated memory, in bytes.
     pub memory: u64,
-}
-
-/// The pooled metrics of many runs.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Sweep {
-    /// The number of runs.
-    pub runs: u64,
-    /// The metrics with their values.
-    pub pools: Vec<(String, Pool)>,
-}
-
-impl Sweep {
-    /// Creates an empty sweep of the given metrics.
-    pub fn new(metrics: &[String]) -> Self {
-        Self { runs: 0, pools: metrics.iter().map(|name| (name.clone(), Pool::default())).collect() }
-    }
-
-    /// Adds the sample of one run.
-    pub fn add(&mut self, sample: &Sample) {
-        self.runs += 1;
-        for ((_, pool), values) in self.pools.iter_mut().zip(&sample.values) {
-            pool.add(values);
-        }
-    }
 }
 
 /// Runs a scenario with the given seed, and returns its metrics and how it ended.

@@ -8,7 +8,7 @@ use super::totals::{Totals, statistics};
 use crate::output::{CliError, number};
 use crate::seeds::Shard;
 use crate::tally::Tally;
-use consistory_lab::{Pool, Sweep};
+use consistory_lab::Pool;
 use serde::Deserialize;
 use serde_json::error::Category;
 use serde_json::{Map, Value, json};
@@ -19,7 +19,7 @@ const ROUNDING: f64 = 1e-14;
 
 /// Returns the sweep's JSON output, with the data needed for merging under `shard`.
 pub(super) fn write(totals: &Totals, label: &Label) -> Value {
-    let pools = totals.sweep.pools.iter();
+    let pools = totals.pools.iter();
     let values = pools.map(|(name, pool)| (name.clone(), pool.values.iter().copied().map(number).collect::<Value>()));
     let mut value = totals.to_json();
     let Label { shard, seeds, sweep } = label;
@@ -134,7 +134,7 @@ impl ShardFile {
             }
         }
         let at_most = at_most.map(|bound| (bound.metric, bound.value));
-        Ok((label, Totals { sweep: Sweep { runs, pools }, at_most, at_or_below, halted, unmet }))
+        Ok((label, Totals { runs, pools, at_most, at_or_below, halted, unmet }))
     }
 }
 

@@ -26,11 +26,11 @@ impl Points {
     }
 
     pub(super) fn runs(&self) -> u64 {
-        self.0.iter().map(|(_, totals)| totals.sweep.runs).sum()
+        self.0.iter().map(|(_, totals)| totals.runs).sum()
     }
 
     pub(super) fn value_count(&self) -> u64 {
-        self.0.iter().flat_map(|(_, totals)| &totals.sweep.pools).map(|(_, pool)| pool.values.len() as u64).sum()
+        self.0.iter().flat_map(|(_, totals)| &totals.pools).map(|(_, pool)| pool.values.len() as u64).sum()
     }
 
     /// Returns whether `other` has the same points, bound and metrics.
@@ -83,7 +83,7 @@ impl Points {
         let header = self.names().chain(COLUMNS).chain(["undefined"]).chain(bounded.map(|_| "at most"));
         let mut lines: Vec<Line> = vec![(String::new(), header.map(str::to_owned).collect())];
         let results: Vec<Value> = self.0.iter().map(|(_, totals)| totals.to_json()).collect();
-        for (metric, _) in &first.sweep.pools {
+        for (metric, _) in &first.pools {
             for ((settings, _), result) in self.0.iter().zip(&results) {
                 let mut cells: Vec<String> = settings.iter().map(|(_, value)| value.clone()).collect();
                 cells.extend(COLUMNS.map(|column| cell(&result["metrics"][metric][column])));
@@ -92,7 +92,7 @@ impl Points {
                 lines.push((metric.clone(), cells));
             }
         }
-        let mut text = format!("{} runs, {} for each row\n{}", self.runs(), first.sweep.runs, aligned(&lines));
+        let mut text = format!("{} runs, {} for each row\n{}", self.runs(), first.runs, aligned(&lines));
         text.extend(self.notes().iter().flat_map(|note| ["note: ", note, "\n"]));
         text
     }

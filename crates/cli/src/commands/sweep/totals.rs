@@ -2,7 +2,7 @@
 
 use crate::output::number;
 use crate::tally::Tally;
-use consistory_lab::{Pool, SeedOutcome, Summary, Sweep};
+use consistory_lab::{Pool, SeedOutcome, Summary};
 use serde_json::{Map, Value, json};
 
 /// The statistics of a metric.
@@ -26,7 +26,9 @@ pub(super) fn cell(value: &Value) -> String {
 
 /// The metrics of a sweep, the number of runs within the `--at-most` bound, and the runs that failed.
 pub(super) struct Totals {
-    pub(super) sweep: Sweep,
+    pub(super) runs: u64,
+    /// The metrics with their values.
+    pub(super) pools: Vec<(String, Pool)>,
     pub(super) at_most: Option<(String, f64)>,
     pub(super) at_or_below: u64,
     /// The runs that stopped at a limit.
@@ -37,23 +39,27 @@ pub(super) struct Totals {
 
 impl Totals {
     pub(super) fn new(metrics: &[String], at_most: Option<(String, f64)>) -> Self {
-        Self { sweep: Sweep::new(metrics), at_most, at_or_below: 0, halted: None, unmet: None }
+        let pools = metrics.iter().map(|name| (name.clone(), Pool::default())).collect();
+        Self { runs: 0, pools, at_most, at_or_below: 0, halted: None, unmet: None }
     }
 
     pub(super) fn add(&mut self, outcome: &SeedOutcome) {
         let sample = &outcome.sample;
         if let Some((name, bound)) = &self.at_most {
-            let index = self.sweep.pools.iter().position(|(metric, _)| metric == name);
+            let index = self.pools.iter().position(|(metric, _)| metric == name);
             self.at_or_below += u64::from(index.is_some_and(|index| sample.is_at_most(index, *bound)));
         }
-        self.sweep.add(sample);
+        self.runs += 1;
+        for ((_, pool), values) in self.pools.iter_mut().zip(&sample.values) {
+            pool.add(values);
+        }
         Tally::add(&mut self.halted, outcome.halt.map(|halt| Tally::halted(sample.seed, halt)));
         Tally::add(&mut self.unmet, outcome.unmet_line.map(|line| Tally::unmet(sample.seed, line)));
     }
 
     /// Returns whether `other` has the same bound and metrics. A tool may have sorted the metrics of a file.
     pub(super) fn is_like(&self, other: &Self) -> bool {
-        let (own, others) = (&self.sweep.pools, &other.sweep.pools);
+        let (own, others) = (&self.pools, &other.pools);
         let has_all = own.iter().all(|(name, _)| others.iter().any(|(known, _)| known == name));
         self.at_most == other.at_most && own.len() == others.len() && has_all
     }
@@ -61,9 +67,9 @@ impl Totals {
     /// Adds the totals of another shard, which must be [like](Self::is_like) these.
     pub(super) fn merge(&mut self, other: Self) {
         self.at_or_below += other.at_or_below;
-        self.sweep.runs += other.sweep.runs;
-        for (name, more) in other.sweep.pools {
-            if let Some((_, pool)) = self.sweep.pools.iter_mut().find(|(known, _)| *known == name) {
+        self.runs += other.runs;
+        for (name, more) in other.pools {
+            if let Some((_, pool)) = self.pools.iter_mut().find(|(known, _)| *known == name) {
                 pool.undefined += more.undefined;
                 pool.values.extend(more.values);
             }
@@ -75,7 +81,7 @@ impl Totals {
     /// Returns the fraction of runs at or below the bound.
     #[expect(clippy::cast_precision_loss, reason = "sweeps stay far below 2^52 runs")]
     fn fraction(&self) -> f64 {
-        self.at_or_below as f64 / self.sweep.runs.max(1) as f64
+        self.at_or_below as f64 / self.runs.max(1) as f64
     }
 
     /// Describes the runs that failed, if there are any.
@@ -84,15 +90,14 @@ impl Totals {
             (&self.halted, "stopped at a limit, and count as undefined"),
             (&self.unmet, "did not meet the scenario's expectations"),
         ];
-        kinds.into_iter().filter_map(|(tally, what)| Some(tally.as_ref()?.describe(self.sweep.runs, what))).collect()
+        kinds.into_iter().filter_map(|(tally, what)| Some(tally.as_ref()?.describe(self.runs, what))).collect()
     }
 
     pub(super) fn to_json(&self) -> Value {
-        let pools = &self.sweep.pools;
-        let metrics = pools.iter().map(|(name, pool)| (name.clone(), statistics(pool)));
-        let undefined = pools.iter().map(|(name, pool)| (name.clone(), json!(pool.undefined)));
+        let metrics = self.pools.iter().map(|(name, pool)| (name.clone(), statistics(pool)));
+        let undefined = self.pools.iter().map(|(name, pool)| (name.clone(), json!(pool.undefined)));
         let mut value = json!({
-            "runs": self.sweep.runs,
+            "runs": self.runs,
             "metrics": metrics.collect::<Map<_, _>>(),
             "undefined": undefined.collect::<Map<_, _>>(),
         });
@@ -112,7 +117,7 @@ impl Totals {
         let row = |name: &str, cells: [String; 7], undefined: &str| {
             format!("{name:<20}{} {undefined:>12}", cells.map(|cell| format!(" {cell:>12}")).concat())
         };
-        let mut lines = vec![format!("{} runs", self.sweep.runs), row("", COLUMNS.map(str::to_owned), "undefined")];
+        let mut lines = vec![format!("{} runs", self.runs), row("", COLUMNS.map(str::to_owned), "undefined")];
         for (name, summary) in value["metrics"].as_object().into_iter().flatten() {
             lines.push(row(name, COLUMNS.map(|column| cell(&summary[column])), &value["undefined"][name].to_string()));
         }

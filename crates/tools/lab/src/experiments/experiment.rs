@@ -70,9 +70,7 @@ pub trait Experiment {
 
     /// Opens the same run with a walkthrough. The step at the cursor says why it was chosen and under which settings it
     /// ran, and the next step is the deciding event.
-    fn open_explained(&self, pick: Pick, _translate: TranslateTo<'_>) -> Result<Opened<LiveRun>, SessionError> {
-        self.open(pick.run)
-    }
+    fn open_explained(&self, pick: Pick, translate: TranslateTo<'_>) -> Result<Opened<LiveRun>, SessionError>;
 
     /// Returns the number of runs to expect, for showing progress.
     fn expected(&self) -> u32 {

@@ -47,13 +47,11 @@ pub struct Exploration {
     pub unreached: Vec<&'static str>,
 }
 
-/// A violated property with a shortest counterexample.
+/// A violated `Always` property with a shortest counterexample.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
     /// The property's id.
     pub property: &'static str,
-    /// The property's kind.
-    pub kind: Kind,
     /// The number of steps from an initial state to the violating one. No `Always` property can be violated in fewer.
     pub length: u32,
     /// The initial state, then each step.
@@ -209,7 +207,6 @@ impl<'a, S: Space> Search<'a, S> {
             state = next;
             length += 1;
         }
-        let claim = space.properties()[property];
-        Violation { property: claim.id, kind: claim.kind, length, trace, state: space.text(&state) }
+        Violation { property: space.properties()[property].id, length, trace, state: space.text(&state) }
     }
 }

@@ -9,16 +9,6 @@ pub enum Kind {
     Reachable,
 }
 
-impl Kind {
-    /// Returns its name in machine-readable output.
-    pub const fn id(self) -> &'static str {
-        match self {
-            Self::Always => "always",
-            Self::Reachable => "reachable",
-        }
-    }
-}
-
 /// A property of states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Property {

@@ -82,7 +82,7 @@ pub(crate) fn check_violation<S: Space<State: Ord + Clone>>(space: &S, property:
     assert_eq!(naive.broken.values().min(), Some(&length), "the naive search");
     let finding = explored.findings.iter().find(|finding| finding.property == property).expect("it is violated");
     assert!(!explored.complete);
-    assert_eq!((finding.kind, finding.length), (Kind::Always, length));
+    assert_eq!(finding.length, length);
     assert_eq!(finding.trace.len(), length as usize + 1);
     let broken = walk(space, &finding.trace);
     let number = space.properties().iter().position(|known| known.id == property).expect("it is a property");

@@ -128,13 +128,10 @@ pub(crate) const fn termination(beyond: Option<&'static str>) -> Property {
     Property { beyond, ..plain.with_part(ConsensusProperty::Termination) }
 }
 
-/// The indices, in a protocol's property table, of the properties that [`Consensus`] checks.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct PropertyIds {
-    pub agreement: u8,
-    pub validity: u8,
-    pub integrity: u8,
-}
+// The indices of the properties that `Consensus` checks. A protocol's property table must begin with these three.
+const AGREEMENT: u8 = 0;
+const VALIDITY: u8 = 1;
+const INTEGRITY: u8 = 2;
 
 /// A process's first decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -178,37 +175,36 @@ impl Consensus {
         id: ProcessId,
         status: Option<DecisionStatus>,
         now: Time,
-        ids: PropertyIds,
         report: &mut MonitorReport,
     ) {
         let pending = self.pending.remove(&id);
         let Some(DecisionStatus { decided, has_written }) = status else { return };
         if let Some(value) = pending {
-            self.check(id, Decision { value, at: now }, ids, report);
+            self.check(id, Decision { value, at: now }, report);
         }
         let Some(value) = decided else { return };
         if has_written {
             self.pending.insert(id, value);
         } else {
-            self.check(id, Decision { value, at: now }, ids, report);
+            self.check(id, Decision { value, at: now }, report);
         }
     }
 
-    fn check(&mut self, id: ProcessId, decision: Decision, ids: PropertyIds, report: &mut MonitorReport) {
+    fn check(&mut self, id: ProcessId, decision: Decision, report: &mut MonitorReport) {
         let value = decision.value;
         let first = *self.decisions.entry(id).or_insert(decision);
         if first == decision || first.value != value {
-            report.check(ids.validity, self.proposed.contains(&value), &[id]);
+            report.check(VALIDITY, self.proposed.contains(&value), &[id]);
             if self.decisions.len() > 1 {
-                report.evaluate(ids.agreement);
+                report.evaluate(AGREEMENT);
             }
             let other = self.decisions.iter().find(|(other, recorded)| **other != id && recorded.value != value);
             if let Some((other, _)) = other {
-                report.violate(ids.agreement, &[*other, id]);
+                report.violate(AGREEMENT, &[*other, id]);
             }
         }
         if first != decision {
-            report.check(ids.integrity, first.value == value, &[id]);
+            report.check(INTEGRITY, first.value == value, &[id]);
         }
     }
 
@@ -274,12 +270,10 @@ pub(crate) fn for_waiting(decision: decisions::Decision, waiting: &Map<ProcessId
 
 #[cfg(test)]
 mod tests {
-    use super::{Consensus, Decided, DecisionStatus, PropertyIds, Propose};
+    use super::{Consensus, Decided, DecisionStatus, Propose};
     use consistory_checks::{Call, Value};
     use consistory_kernel::{MonitorReport, ProcessId};
     use consistory_protocol_api::ClientOp;
-
-    const PROPERTY_IDS: PropertyIds = PropertyIds { agreement: 0, validity: 1, integrity: 2 };
 
     /// Has processes decide in turn, without disk writes, and returns whether the last decision violates a property.
     fn violates(proposed: &[i64], decided: &[(u16, i64)]) -> bool {
@@ -291,7 +285,7 @@ mod tests {
         for (id, value) in decided {
             let mut report = MonitorReport::default();
             let status = Some(DecisionStatus { decided: Some(*value), has_written: false });
-            consensus.observe(ProcessId(*id), status, 1, PROPERTY_IDS, &mut report);
+            consensus.observe(ProcessId(*id), status, 1, &mut report);
             last = format!("{report:?}");
         }
         last != format!("{:?}", MonitorReport::default())
@@ -314,7 +308,7 @@ mod tests {
             consensus.propose(2, 0);
             let mut report = MonitorReport::default();
             for (id, status) in steps {
-                consensus.observe(ProcessId(*id), *status, 1, PROPERTY_IDS, &mut report);
+                consensus.observe(ProcessId(*id), *status, 1, &mut report);
             }
             (consensus.decisions().count(), format!("{report:?}") == format!("{:?}", MonitorReport::default()))
         };
@@ -331,7 +325,7 @@ mod tests {
         consensus.propose(1, 0);
         assert!(!consensus.has_terminated([false, false].into_iter()));
         let status = Some(DecisionStatus { decided: Some(1), has_written: false });
-        consensus.observe(ProcessId(0), status, 1, PROPERTY_IDS, &mut MonitorReport::default());
+        consensus.observe(ProcessId(0), status, 1, &mut MonitorReport::default());
         assert!(!consensus.has_terminated([true, false].into_iter()));
         assert!(consensus.has_terminated([true, true].into_iter()));
     }

@@ -3,7 +3,7 @@
 use super::MajorityVote;
 use super::node::{Node, majority};
 use crate::single_value;
-use crate::single_value::{Consensus, DecisionStatus, PropertyIds};
+use crate::single_value::{Consensus, DecisionStatus};
 use consistory_kernel::{Chunks, Map, MonitorReport, Observation, Observer, ProcessId, Time};
 use consistory_protocol_api::properties;
 use consistory_scene::Severity;
@@ -32,8 +32,6 @@ properties! { "majority-vote.property." {
     TERMINATION = (single_value::termination(Some("majority-vote.beyond.termination")));
 } }
 
-const PROPERTY_IDS: PropertyIds = PropertyIds { agreement: AGREEMENT, validity: VALIDITY, integrity: INTEGRITY };
-
 /// Checks the properties during a run, and collects the metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Monitor {
@@ -55,7 +53,7 @@ impl Observer<MajorityVote> for Monitor {
         let me = world.changed;
         let pending = self.pending.remove(&me);
         let Some(node) = world.node() else {
-            self.consensus.observe(me, None, world.time, PROPERTY_IDS, report);
+            self.consensus.observe(me, None, world.time, report);
             self.on_crash(world, report);
             return;
         };
@@ -64,7 +62,7 @@ impl Observer<MajorityVote> for Monitor {
         }
         let status =
             DecisionStatus { decided: node.decision.map(|decision| decision.value), has_written: node.has_written };
-        self.consensus.observe(me, Some(status), world.time, PROPERTY_IDS, report);
+        self.consensus.observe(me, Some(status), world.time, report);
         if node.decision.is_some() {
             self.decided_at.get_or_insert(world.time);
             report.reach(DECIDED);

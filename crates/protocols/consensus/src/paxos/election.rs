@@ -35,10 +35,6 @@ impl Node {
         Self::set_heartbeat_timer(cx);
     }
 
-    pub(super) fn on_alive(&mut self, cx: &Cx<'_>, from: ProcessId) {
-        self.last_heartbeats.insert(from, cx.now());
-    }
-
     /// Returns the node that should issue proposals. Without a distinguished proposer, that is this node.
     pub(super) fn distinguished_proposer(&self, cx: &Cx<'_>) -> ProcessId {
         let (me, now) = (cx.me(), cx.now());

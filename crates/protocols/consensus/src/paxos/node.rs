@@ -162,7 +162,7 @@ impl Node {
             Message::Alive => {
                 trace!(cx, "on-heartbeat", from);
                 trace!(cx, "distinguish");
-                self.on_alive(cx, from);
+                self.last_heartbeats.insert(from, cx.now());
             }
         }
     }

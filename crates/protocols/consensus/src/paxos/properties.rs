@@ -13,7 +13,7 @@ use super::node::{MonitorEvent, Node};
 use super::proposer::Phase;
 use crate::ballot::Ballot;
 use crate::single_value;
-use crate::single_value::{Consensus, DecisionStatus, PropertyIds, Proposal};
+use crate::single_value::{Consensus, DecisionStatus, Proposal};
 use consistory_kernel::{Chunks, Map, MonitorReport, NodeSet, Observation, Observer, ProcessId, Time};
 use consistory_protocol_api::properties;
 use consistory_scene::Severity;
@@ -48,8 +48,6 @@ properties! { "paxos.property." {
     /// See [`crate::single_value::termination`].
     TERMINATION = (single_value::termination(None));
 } }
-
-const PROPERTY_IDS: PropertyIds = PropertyIds { agreement: AGREEMENT, validity: VALIDITY, integrity: INTEGRITY };
 
 /// Maximum number of ballots tracked. The highest are kept, since an acceptor that has moved on accepts no lower one.
 const BALLOTS_MAX: usize = 64;
@@ -127,7 +125,7 @@ impl Observer<Paxos> for Monitor {
             // The last step's write may or may not be lost; the disk will show which on restart.
             let state = &mut self.states[me.index()];
             *state = NodeState { is_up: false, pending_promise: None, attempt: None, ..*state };
-            self.consensus.observe(me, None, now, PROPERTY_IDS, report);
+            self.consensus.observe(me, None, now, report);
             return;
         };
         self.on_events(node, now, report);
@@ -138,7 +136,7 @@ impl Observer<Paxos> for Monitor {
         self.on_reported_accepts(me, node, now, report);
         let decided = node.learner.decided;
         let status = DecisionStatus { decided: decided.map(|value| value.value), has_written };
-        self.consensus.observe(me, Some(status), now, PROPERTY_IDS, report);
+        self.consensus.observe(me, Some(status), now, report);
         if let Some(value) = decided {
             report.check(LEARNED_WAS_CHOSEN, self.was_chosen(value, node), &[me]);
         }

@@ -159,7 +159,7 @@ impl Monitor {
                 let first = grown_to(&mut self.prepared, certificate.subject.sequence);
                 match *first {
                     Some(witness @ (_, known)) if known.view == new.view => {
-                        self.compare(UNIQUE_PREPARE, witness, (id, new), report);
+                        self.compare(UNIQUE_PREPARE, [witness, (id, new)], report);
                     }
                     Some((_, known)) if known.view > new.view => {}
                     _ => *first = Some((id, new)),
@@ -168,7 +168,7 @@ impl Monitor {
             Record::Committed(certificate) => match grown_to(&mut self.committed, certificate.subject.sequence) {
                 &mut Some(witness @ (_, known)) => {
                     self.losses.0.dispute(known, certificate.subject);
-                    self.compare(AGREEMENT, witness, (id, certificate.subject), report);
+                    self.compare(AGREEMENT, [witness, (id, certificate.subject)], report);
                 }
                 first => *first = Some((id, certificate.subject)),
             },
@@ -201,15 +201,9 @@ impl Monitor {
         grown_to(&mut self.digests, checkpoint.sequence / config.checkpoint_every)
     }
 
-    fn compare(
-        &mut self,
-        property: u8,
-        one: (ProcessId, Proposal),
-        other: (ProcessId, Proposal),
-        report: &mut MonitorReport,
-    ) {
-        let ((first, first_proposal), (second, second_proposal)) = (one, other);
-        let conflict = (first_proposal.request != second_proposal.request).then_some(Evidence::Conflict([one, other]));
+    fn compare(&mut self, property: u8, witnesses: [(ProcessId, Proposal); 2], report: &mut MonitorReport) {
+        let [(first, first_proposal), (second, second_proposal)] = witnesses;
+        let conflict = (first_proposal.request != second_proposal.request).then_some(Evidence::Conflict(witnesses));
         let nodes: &[ProcessId] = if first == second { &[first] } else { &[first, second] };
         self.check(property, conflict, nodes, report);
     }

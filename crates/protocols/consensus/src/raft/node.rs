@@ -7,6 +7,7 @@ use consistory_kernel::{Cx, Event, Fact, Meter, NodeSet, ProcessId, Protocol, Re
 use consistory_protocol_api::blocks::applied_log::{ReceivedRequest, Unhashed};
 use consistory_protocol_api::blocks::kv::{Op, Store};
 use consistory_protocol_api::blocks::raft::log::{Command, Log, RaftEntry};
+use consistory_protocol_api::blocks::raft::rules::AppendRequest;
 use consistory_protocol_api::decisions::because;
 use std::rc::Rc;
 
@@ -205,7 +206,8 @@ impl Node {
             Message::RequestVote { term, last } => self.on_request_vote(cx, from, term, last),
             Message::Vote { term, granted } => self.on_vote(cx, from, term, granted),
             Message::AppendEntries { term, previous, entries, commit } => {
-                self.on_append_entries(cx, from, term, previous, &entries, commit);
+                let request = AppendRequest { leader: from, previous, entries: &entries, leader_commit: commit };
+                self.on_append_entries(cx, term, request);
             }
             Message::InstallSnapshot { term, chunk } => self.on_install_snapshot(cx, from, term, chunk),
             Message::Installed { term, index, wanted } => self.on_installed(cx, from, term, index, wanted),

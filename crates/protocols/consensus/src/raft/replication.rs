@@ -63,15 +63,8 @@ impl Node {
     }
 
     /// Handles an `AppendEntries` request.
-    pub(super) fn on_append_entries(
-        &mut self,
-        cx: &mut Cx<'_, Raft>,
-        from: ProcessId,
-        term: u32,
-        previous: Position,
-        entries: &[Rc<RaftEntry>],
-        commit: u32,
-    ) {
+    pub(super) fn on_append_entries(&mut self, cx: &mut Cx<'_, Raft>, term: u32, request: AppendRequest<'_, Command>) {
+        let from = request.leader;
         trace!(cx, "append-entries", from);
         trace!(cx, "append-term", term, self.durable.term);
         if term < self.durable.term {
@@ -83,7 +76,7 @@ impl Node {
         }
         trace!(cx, "follow");
         self.follow(cx, from, term);
-        let outcome = self.append_entries(cx, AppendRequest { leader: from, previous, entries, leader_commit: commit });
+        let outcome = self.append_entries(cx, request);
         cx.send(from, Message::Appended { term, outcome });
     }
 

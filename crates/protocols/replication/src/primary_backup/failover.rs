@@ -6,7 +6,7 @@ use super::message::{FenceAnswer, Message};
 use super::node::{Node, Progress, Role, primary_fact};
 use super::shipping::BATCH_MAX;
 use super::{Cx, Mutant, Timer, why};
-use consistory_kernel::{Fact, MarkKind, ProcessId, trace};
+use consistory_kernel::{Fact, MarkKind, NodeSet, ProcessId, trace};
 use consistory_protocol_api::blocks::raft::log::Command;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
@@ -180,7 +180,7 @@ impl Node {
     /// nodes that stored any acknowledged write, so this log has every acknowledged write.
     fn maybe_become_primary(&mut self, cx: &mut Cx<'_>) {
         let needed = if cx.has_mutant(Mutant::SkipFenceQuorum) { 1 } else { cx.config().fence_quorum(cx.node_count()) };
-        let fenced = self.fence_count(cx.me());
+        let fenced = self.fenced(cx.me()).count();
         trace!(cx, "count-fenced");
         trace!(cx, "has-quorum", fenced, needed);
         if fenced < needed {
@@ -193,14 +193,13 @@ impl Node {
         self.become_primary(cx);
     }
 
-    /// Returns the number of fenced nodes whose logs are no more advanced than this one, including this node. Returns 0
-    /// if it is not a candidate.
-    pub(super) fn fence_count(&self, me: ProcessId) -> u16 {
-        let Role::Candidate { answers } = &self.role else { return 0 };
+    /// Returns this candidate, and the fenced nodes whose logs are no more advanced than its own. Returns no nodes if
+    /// it is not a candidate.
+    pub(super) fn fenced(&self, me: ProcessId) -> NodeSet {
+        let Role::Candidate { answers } = &self.role else { return NodeSet::EMPTY };
         let own = self.durable.log.last();
-        let counts = |last: Option<Position>| last.is_some_and(|last| last <= own);
-        let others = answers.iter().enumerate().filter(|(index, last)| *index != me.index() && counts(**last));
-        u16::try_from(others.count() + 1).unwrap_or(u16::MAX)
+        let others = (0..).zip(answers).filter(|(_, last)| last.is_some_and(|last| last <= own));
+        others.map(|(id, _)| ProcessId(id)).chain([me]).collect()
     }
 
     /// Steps down after a peer reports a higher epoch.

@@ -10,6 +10,7 @@ use super::node::Node;
 use consistory_kernel::{Chunks, Fingerprint, Map, MonitorReport, Observer, ProcessId, Time};
 use consistory_protocol_api::blocks::acknowledged_writes::{AcknowledgedWrites as Writes, Effect};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
+use consistory_protocol_api::blocks::numbers::partition_point;
 use consistory_protocol_api::blocks::raft::log::Command;
 use consistory_protocol_api::properties;
 use consistory_scene::Severity;
@@ -138,7 +139,7 @@ impl Observer<PrimaryBackup> for Monitor {
         }
         if node.acknowledged > before.acknowledged {
             if node.is_primary() {
-                self.on_acknowledge(world, node, before.acknowledged, report);
+                self.on_acknowledge(world, node, report);
             } else {
                 self.on_learn(world, node, report);
             }
@@ -234,13 +235,8 @@ impl Monitor {
     }
 
     /// Records the entries that a primary acknowledges, and checks that later primaries have them.
-    fn on_acknowledge(
-        &mut self,
-        world: &Observation<'_>,
-        node: &Node,
-        acknowledged_before: u32,
-        report: &mut MonitorReport,
-    ) {
+    fn on_acknowledge(&mut self, world: &Observation<'_>, node: &Node, report: &mut MonitorReport) {
+        let acknowledged_before = self.seen[world.changed.index()].acknowledged;
         let epoch = node.epoch();
         let index = node.acknowledged;
         let log = &node.durable.log;
@@ -406,17 +402,8 @@ fn last_matching(limit: u32, predicate: impl Fn(u32) -> bool) -> u32 {
     if limit == 0 || predicate(limit) {
         return limit;
     }
-    let mut low = 0;
-    let mut high = limit;
-    while high - low > 1 {
-        let middle = low + (high - low) / 2;
-        if predicate(middle) {
-            low = middle;
-        } else {
-            high = middle;
-        }
-    }
-    low
+    let highest = limit - 1;
+    highest - partition_point(highest, |distance| !predicate(highest - distance))
 }
 
 fn node_count(world: &Observation<'_>) -> u16 {

@@ -159,7 +159,7 @@ fn timer_key(timer: Timer) -> &'static str {
 /// Returns the progress dots for the nodes that a candidate has fenced.
 fn dots(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Option<QuorumProgress> {
     let total = world.node_count();
-    let have = node.fence_count(id);
+    let have = node.fenced(id).count();
     (have > 0).then(|| QuorumProgress { have, quorum: world.config().fence_quorum(total), total })
 }
 

@@ -127,7 +127,7 @@ pub(super) fn suspects(cx: &Cx<'_>, node: &Node, epoch: u32) -> Decision {
 
 /// A candidate has too few promises, and asks for them.
 pub(super) fn fences(cx: &Cx<'_>, node: &Node) -> Decision {
-    let (needed, fenced) = (cx.config().fence_quorum(cx.node_count()), fenced(cx, node));
+    let (needed, fenced) = (cx.config().fence_quorum(cx.node_count()), node.fenced(cx.me()));
     let text = text!("primary-backup.why.fences", epoch = node.epoch().round, needed, nodes = listed(fenced.nodes()));
     let unfenced = cx.peers().filter(|peer| !fenced.contains(*peer));
     Decision::cause(text).on_card().awaiting(unfenced).uses((CANDIDACY, cx.me()))
@@ -142,7 +142,7 @@ pub(super) fn promotes(cx: &Cx<'_>, node: &Node) -> Decision {
         true => "primary-backup.why.promotes",
     };
     let needed = cx.config().fence_quorum(cx.node_count());
-    let text = text!(key, epoch = node.epoch().round, needed, nodes = listed(fenced(cx, node).nodes()));
+    let text = text!(key, epoch = node.epoch().round, needed, nodes = listed(node.fenced(cx.me()).nodes()));
     Decision::milestone(text).on_card().uses((CANDIDACY, cx.me()))
 }
 
@@ -172,13 +172,6 @@ pub(super) fn with_epoch(text: Text, epoch: Epoch) -> Text {
 /// Returns a decision that explains the node's role in its epoch.
 pub(super) fn role(node: &Node, key: &'static str) -> Decision {
     Decision::cause(with_epoch(text!(key, time = Arg::Time(node.promised_until)), node.epoch())).on_card()
-}
-
-/// Returns the candidate, and the nodes that it has fenced and whose logs it has caught up with.
-fn fenced(cx: &Cx<'_>, node: &Node) -> NodeSet {
-    let Role::Candidate { answers } = &node.role else { return NodeSet::EMPTY };
-    let counts = |peer: &ProcessId| answers[peer.index()].is_some_and(|last| last <= node.durable.log.last());
-    cx.peers().filter(counts).collect::<NodeSet>().with(cx.me())
 }
 
 fn backups(cx: &Cx<'_>, node: &Node, is_selected: &dyn Fn(&Progress) -> bool) -> NodeSet {

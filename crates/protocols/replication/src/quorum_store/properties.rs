@@ -127,9 +127,7 @@ impl Observer<QuorumStore> for Monitor {
         for key in &node.last.stored {
             self.on_stored(world, *key, &node.durable.replica(*key), report);
         }
-        if let Some((key, owner)) = node.last.hinted {
-            self.on_hinted(world, (key, owner), node.durable.hints.get(&(key, owner)), report);
-        }
+        self.check_hint(world, node, report);
         if node.last.repaired {
             report.reach(READ_REPAIRS);
         }
@@ -262,16 +260,11 @@ impl Monitor {
         }
     }
 
-    fn on_hinted(
-        &mut self,
-        world: &View<'_>,
-        (key, owner): (Key, ProcessId),
-        hint: Option<&Rc<VersionSet>>,
-        report: &mut MonitorReport,
-    ) {
+    fn check_hint(&mut self, world: &View<'_>, node: &Node, report: &mut MonitorReport) {
+        let Some((key, owner)) = node.last.hinted else { return };
         let me = world.changed;
         let versioning = world.config.versions;
-        if let Some(hint) = hint {
+        if let Some(hint) = node.durable.hints.get(&(key, owner)) {
             report.reach(STANDS_IN);
             let before = self.hints.insert((me, key, owner), Rc::clone(hint)).unwrap_or_default();
             self.logs.entry(key).or_default().replace(&before, hint);

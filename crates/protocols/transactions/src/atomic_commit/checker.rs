@@ -5,7 +5,7 @@
 //! step costs only a few comparisons. Strictness is checked on the keys that transactions access, not on their locks.
 
 use super::costs::CostTracker;
-use super::site::{CommitProtocol, LogRecord};
+use super::site::{CommitProtocol, LogRecord, UndecidedTxn};
 use super::store::Store;
 use super::{TxnId, TxnOutcome, Vote};
 use consistory_kernel::{Map, MonitorReport, NodeSet, Observation, ProcessId, Time};
@@ -76,25 +76,6 @@ pub(crate) enum MonitorEvent {
     Forced { txn: TxnId },
 }
 
-/// The status of a transaction at a node, according to the node's memory and log.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum TxnStatus {
-    /// The node voted yes and does not know the decision.
-    InDoubt,
-    /// The node has made or learned the decision.
-    Decided(TxnOutcome),
-    /// The node has not voted yes, or has no record of it.
-    Nothing,
-}
-
-/// The checker's view of a node.
-pub(crate) trait CheckedNode {
-    /// Returns the events of the node's last step, in order.
-    fn happened(&self) -> &[MonitorEvent];
-    fn store(&self) -> &Store;
-    fn standing(&self, txn: TxnId) -> TxnStatus;
-}
-
 /// A transaction's participants, and the nodes that cast each vote and reached each decision.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct TxnState {
@@ -158,19 +139,20 @@ impl Checker {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), NodeSnapshot::default());
         }
-        match world.node() {
-            Some(node) => {
-                let site = P::site(node);
-                if !self.seen[world.changed.index()].is_up {
-                    // The decisions in a restarted node's log must be those that it reached before the crash.
-                    let decisions = site.log.iter().filter_map(|(record, _)| Some((record.txn(), record.outcome()?)));
-                    for (txn, outcome) in decisions {
-                        self.check_stable(world.changed, txn, outcome, report);
-                    }
-                }
-                self.on_step(world.changed, world.time, site, report);
-            }
-            None => self.on_crash(world.changed, world.time),
+        let me = world.changed;
+        let Some(node) = world.node() else { return self.on_crash(me, world.time) };
+        let site = P::site(node);
+        let was_up = core::mem::replace(&mut self.seen[me.index()].is_up, true);
+        if !was_up {
+            self.on_boot::<P>(me, node, report);
+        }
+        for event in &site.happened {
+            self.on_event(me, world.time, event, report);
+        }
+        self.check_strictness(me, &site.store, report);
+        let is_in_doubt = |txn: &TxnId| site.parts.get(txn).is_some_and(UndecidedTxn::is_in_doubt);
+        if site.store.waits().any(|wait| wait.on.iter().any(is_in_doubt)) {
+            report.reach(WAITS_FOR_IN_DOUBT);
         }
     }
 
@@ -218,17 +200,6 @@ impl Checker {
         seen.works.clear();
     }
 
-    fn on_step(&mut self, me: ProcessId, now: Time, node: &dyn CheckedNode, report: &mut MonitorReport) {
-        let was_up = core::mem::replace(&mut self.seen[me.index()].is_up, true);
-        if !was_up {
-            self.on_boot(me, node, report);
-        }
-        for event in node.happened() {
-            self.on_event(me, now, event, report);
-        }
-        self.check_strictness(me, node, report);
-    }
-
     /// Checks that a node that has decided a transaction has not reached the opposite of `outcome`.
     fn check_stable(&mut self, me: ProcessId, txn: TxnId, outcome: TxnOutcome, report: &mut MonitorReport) {
         let Some(state) = self.state.get(&txn).filter(|state| state.decided().contains(me)) else { return };
@@ -242,14 +213,19 @@ impl Checker {
 
     /// Handles a restart. If the node voted yes on a transaction that is missing from its log, it counts as having
     /// aborted (§7.4: a process that recovers without a yes record aborts).
-    fn on_boot(&mut self, me: ProcessId, node: &dyn CheckedNode, report: &mut MonitorReport) {
+    fn on_boot<P: CommitProtocol>(&mut self, me: ProcessId, node: &P::Node, report: &mut MonitorReport) {
+        let site = P::site(node);
+        // The decisions in a restarted node's log must be those that it reached before the crash.
+        for (txn, outcome) in site.log.iter().filter_map(|(record, _)| Some((record.txn(), record.outcome()?))) {
+            self.check_stable(me, txn, outcome, report);
+        }
         let is_open = |state: &TxnState| state.yes.contains(me) && !state.decided().contains(me);
         let open = self.state.iter().filter(|&(_, state)| is_open(state)).map(|(txn, _)| *txn);
         for txn in open.collect::<Vec<_>>() {
-            match node.standing(txn) {
-                TxnStatus::InDoubt => {}
-                TxnStatus::Decided(outcome) => self.decide(me, txn, outcome, report),
-                TxnStatus::Nothing => self.decide(me, txn, TxnOutcome::Abort, report),
+            match site.parts.get(&txn) {
+                Some(part) if part.is_in_doubt() => {}
+                Some(_) => self.decide(me, txn, TxnOutcome::Abort, report),
+                None => self.decide(me, txn, site.recorded(txn).unwrap_or(TxnOutcome::Abort), report),
             }
         }
     }
@@ -349,8 +325,7 @@ impl Checker {
     }
 
     /// Checks strictness: no key accessed in this step was written by another transaction that is still undecided.
-    fn check_strictness(&mut self, me: ProcessId, node: &dyn CheckedNode, report: &mut MonitorReport) {
-        let store = node.store();
+    fn check_strictness(&mut self, me: ProcessId, store: &Store, report: &mut MonitorReport) {
         let seen = &mut self.seen[me.index()];
         let is_new = seen.version != store.version() || seen.works.len() != store.works().len();
         if is_new {
@@ -372,10 +347,6 @@ impl Checker {
             });
             seen.works = works.collect();
             seen.version = store.version();
-        }
-        let is_in_doubt = |txn: &TxnId| node.standing(*txn) == TxnStatus::InDoubt;
-        if store.waits().any(|wait| wait.on.iter().any(is_in_doubt)) {
-            report.reach(WAITS_FOR_IN_DOUBT);
         }
     }
 }

@@ -1,13 +1,13 @@
 //! The state common to all nodes of a commit protocol, and the traits through which shared code calls a protocol.
 
-use super::checker::{CheckedNode, Checker, MonitorEvent, Role, TxnStatus};
+use super::checker::{Checker, MonitorEvent, Role};
 use super::execution::{Execution, RecentTxns, Sessions};
 use super::log::{Durable, Log, LogWrite, Write};
 use super::op::{Action, Reply, Transaction};
 use super::placement::Placement;
 use super::store::Store;
 use super::{MANAGER, Member, TxnId, TxnOutcome};
-use consistory_kernel::{Cx, Map, ProcessId, Response, Time, trace};
+use consistory_kernel::{Cx, Map, ProcessId, Protocol, Response, Time, trace};
 use consistory_protocol_api::Spec;
 use core::hash::Hash;
 
@@ -129,14 +129,6 @@ impl ExecutionConfig {
             _ => MANAGER,
         }
     }
-
-    /// Returns the timeout of a wait, in microseconds.
-    pub(crate) fn timeout(&self, wait: Wait) -> Time {
-        match wait {
-            Wait::Work | Wait::Request => self.work_timeout,
-            Wait::Lock => self.lock_timeout,
-        }
-    }
 }
 
 /// A wait during the execution phase. Each has a timeout.
@@ -200,13 +192,7 @@ impl<R: LogRecord, T: UndecidedTxn, E: Copy + From<TxnOutcome>> Site<R, T, E> {
     }
 
     /// Tells the checker that the node has decided a transaction in this step.
-    pub(crate) fn report_decision<P: CommitProtocol>(
-        &mut self,
-        cx: &Cx<'_, P>,
-        txn: TxnId,
-        outcome: TxnOutcome,
-        role: Role,
-    ) {
+    pub(crate) fn report_decision(&mut self, cx: &Cx<'_, impl Protocol>, txn: TxnId, outcome: TxnOutcome, role: Role) {
         self.happened.push(MonitorEvent::Decided { txn, outcome, role, delays: cx.message_delays() });
     }
 
@@ -235,23 +221,5 @@ impl<R: LogRecord, T: UndecidedTxn, E: Copy + From<TxnOutcome>> Site<R, T, E> {
     pub(crate) fn recorded(&self, txn: TxnId) -> Option<TxnOutcome> {
         let records = self.log.iter().filter(|(record, _)| record.txn() == txn);
         records.filter_map(|(record, _)| record.outcome()).last()
-    }
-}
-
-impl<R: LogRecord, T: UndecidedTxn, E: Copy + From<TxnOutcome>> CheckedNode for Site<R, T, E> {
-    fn happened(&self) -> &[MonitorEvent] {
-        &self.happened
-    }
-
-    fn store(&self) -> &Store {
-        &self.store
-    }
-
-    fn standing(&self, txn: TxnId) -> TxnStatus {
-        match self.parts.get(&txn) {
-            Some(part) if part.is_in_doubt() => TxnStatus::InDoubt,
-            Some(_) => TxnStatus::Nothing,
-            None => self.recorded(txn).map_or(TxnStatus::Nothing, TxnStatus::Decided),
-        }
     }
 }

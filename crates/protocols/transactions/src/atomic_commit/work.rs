@@ -57,7 +57,9 @@ fn execute<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, request: &
 }
 
 pub(crate) fn arm_timeout<P: CommitProtocol>(cx: &mut Cx<'_, P>, wait: Wait, txn: TxnId) {
-    cx.set_timer_after(P::timer(wait, txn), P::terms(cx.config(), cx.node_count()).timeout(wait));
+    let config = P::terms(cx.config(), cx.node_count());
+    let timeout = if wait == Wait::Lock { config.lock_timeout } else { config.work_timeout };
+    cx.set_timer_after(P::timer(wait, txn), timeout);
 }
 
 /// Executes a participant's actions until one blocks on a lock.

@@ -184,13 +184,12 @@ impl Node {
             self.send(cx, from, Message::Decision { txn, outcome });
             return;
         }
-        let promised = self.acceptance(head).promised;
-        if self.refuse_if_stale(cx, from, txn, ballot, promised) {
+        if self.refuse_if_stale(cx, from, head, ballot) {
             return;
         }
         trace!(cx, "phase-1a");
         trace!(cx, "promise");
-        if ballot > promised {
+        if ballot > self.acceptance(head).promised {
             self.promise(cx, head, ballot);
         }
         let accepted = self.acceptance(head).accepted.clone();
@@ -239,8 +238,7 @@ impl Node {
             return;
         }
         let txn = head.txn;
-        let promised = self.acceptance(head).promised;
-        if self.refuse_if_stale(cx, from, txn, ballot, promised) {
+        if self.refuse_if_stale(cx, from, head, ballot) {
             return;
         }
         trace!(cx, "accept");
@@ -256,14 +254,9 @@ impl Node {
     }
 
     /// Sends a leader a `Nack` if a higher ballot than its own is promised. Returns whether it did.
-    fn refuse_if_stale(
-        &mut self,
-        cx: &mut Cx<'_>,
-        from: ProcessId,
-        txn: TxnId,
-        ballot: Ballot,
-        promised: Ballot,
-    ) -> bool {
+    fn refuse_if_stale(&mut self, cx: &mut Cx<'_>, from: ProcessId, head: &Rc<TxnHeader>, ballot: Ballot) -> bool {
+        let txn = head.txn;
+        let promised = self.acceptance(head).promised;
         trace!(cx, "is-stale", ballot.round, ballot.leader, promised.round, promised.leader);
         if ballot >= promised {
             return false;

@@ -38,7 +38,7 @@ impl CommitProtocol for PaxosCommit {
         let roles = config.roles(nodes);
         ExecutionConfig {
             placement: roles.placement(),
-            is_executed_by_holder: config.begin == Begin::Participant && roles.layout() != Layout::Together,
+            is_executed_by_holder: config.begin == Begin::Participant && roles.layout != Layout::Together,
             work_timeout: config.work_timeout,
             lock_timeout: config.lock_timeout,
         }

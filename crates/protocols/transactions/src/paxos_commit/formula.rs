@@ -21,15 +21,15 @@ use consistory_kernel::NodeSet;
 pub(crate) fn formula(config: &Config, nodes: u16, costs: &Costs) -> Option<Formula> {
     let roles = config.roles(nodes);
     let hosts = roles.active_acceptors().collect::<NodeSet>();
-    let is_together = roles.layout() == Layout::Together;
+    let is_together = roles.layout == Layout::Together;
     if costs.outcome == Some(TxnOutcome::Abort) || is_together && costs.members & hosts != hosts {
         return None;
     }
-    let (count, faults) = (i64::from(costs.count()), i64::from(roles.faults()));
+    let (count, faults) = (i64::from(costs.count()), i64::from(roles.faults));
     Some(Formula {
-        messages: messages(config, roles.layout(), count, faults),
+        messages: messages(config, roles.layout, count, faults),
         forced: term("N + F + 1", count + faults + 1),
-        delays: Term::constant(delays(config, roles.layout(), count, faults)),
+        delays: Term::constant(delays(config, roles.layout, count, faults)),
     })
 }
 
@@ -66,7 +66,7 @@ fn delays(config: &Config, layout: Layout, count: i64, faults: i64) -> u32 {
 /// Returns the cost of two-phase commit with `count` RMs (§3.2). Its coordinator takes the place of the acceptor of F =
 /// 0.
 pub(crate) fn two_phase(config: &Config, nodes: u16, count: u16) -> Formula {
-    let layout = config.roles(nodes).layout();
+    let layout = config.roles(nodes).layout;
     let (saved, delays) = match (layout, config.begin) {
         (Layout::Together, _) => (-3, 3),
         (Layout::Apart | Layout::Leader, Begin::Participant) => (-1, 4),

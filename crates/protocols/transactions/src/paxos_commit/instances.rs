@@ -4,7 +4,7 @@
 
 use super::PaxosCommit;
 use super::acceptor::{AcceptorEvent, evict_old};
-use super::ballot::{Ballot, Value, Votes};
+use super::ballot::{Ballot, Value};
 use super::properties::{INSTANCE_AGREEMENT, PROMISE_KEPT};
 use crate::atomic_commit::TxnId;
 use consistory_kernel::{Map, MonitorReport, NodeSet, Observation, ProcessId};
@@ -40,7 +40,7 @@ impl Instances {
         let me = world.changed;
         let Some(node) = world.node() else { return };
         let nodes = u16::try_from(world.nodes.len()).unwrap_or(u16::MAX);
-        let quorum = u32::from(world.config.roles(nodes).quorum());
+        let quorum = world.config.roles(nodes).quorum();
         for event in &node.events {
             let (AcceptorEvent::Promised { txn, ballot } | AcceptorEvent::Accepted { txn, ballot, .. }) = *event;
             if let Some(highest) = self.highest_ballots[me.index()].get(&txn) {
@@ -48,9 +48,7 @@ impl Instances {
                 self.broken_promise.0 = self.broken_promise.0.or((ballot < *highest).then_some((ballot, *highest)));
             }
             self.record_ballot(me, txn, ballot);
-            if let AcceptorEvent::Accepted { votes, .. } = event {
-                self.on_accepted(me, txn, ballot, votes, quorum, report);
-            }
+            self.tally_accepted(me, event, quorum, report);
         }
     }
 
@@ -64,15 +62,8 @@ impl Instances {
     }
 
     /// Records an acceptor's accepted values, and checks agreement in their instances.
-    fn on_accepted(
-        &mut self,
-        me: ProcessId,
-        txn: TxnId,
-        ballot: Ballot,
-        votes: &Votes,
-        quorum: u32,
-        report: &mut MonitorReport,
-    ) {
+    fn tally_accepted(&mut self, me: ProcessId, event: &AcceptorEvent, quorum: u16, report: &mut MonitorReport) {
+        let AcceptorEvent::Accepted { txn, ballot, ref votes } = *event else { return };
         if !self.tallies.contains_key(&txn) {
             evict_old(&mut self.tallies, txn);
         }
@@ -83,7 +74,7 @@ impl Instances {
                 Some(tally) => tally.acceptors.insert(me),
                 None => tallies.push(Tally { rm: *rm, ballot, value: *value, acceptors: NodeSet::single(me) }),
             }
-            let is_chosen = |tally: &&Tally| tally.rm == *rm && u32::from(tally.acceptors.count()) >= quorum;
+            let is_chosen = |tally: &&Tally| tally.rm == *rm && tally.acceptors.count() >= quorum;
             let acceptors_of = |wanted: Value| {
                 let chosen = tallies.iter().filter(is_chosen).filter(|tally| tally.value == wanted);
                 chosen.fold(NodeSet::EMPTY, |set, tally| set | tally.acceptors)

@@ -67,7 +67,7 @@ impl Node {
     /// Returns the number of acceptors that a leader treats as a majority.
     pub(super) fn quorum(cx: &Cx<'_>) -> u16 {
         let roles = roles(cx);
-        if cx.has_mutant(Mutant::DecideOnMinority) { roles.faults().max(1) } else { roles.quorum() }
+        if cx.has_mutant(Mutant::DecideOnMinority) { roles.faults.max(1) } else { roles.quorum() }
     }
 
     /// Handles the home node's request that this node lead the commit.
@@ -297,6 +297,6 @@ impl Node {
         } else if roles(cx).is_candidate(cx.me()) {
             self.led.end(txn, outcome);
         }
-        self.on_participant_decision(cx, from, txn, outcome);
+        self.on_rm_decision(cx, from, txn, outcome);
     }
 }

@@ -151,23 +151,6 @@ impl Message {
             | Self::DecisionReq { head } => head.txn,
         }
     }
-
-    pub(crate) fn ballot(&self) -> Option<Ballot> {
-        match self {
-            Self::Phase1a { ballot, .. }
-            | Self::Phase1b { ballot, .. }
-            | Self::Phase2a { ballot, .. }
-            | Self::Phase2b { ballot, .. }
-            | Self::Nack { ballot, .. } => Some(*ballot),
-            Self::Work { .. }
-            | Self::Worked { .. }
-            | Self::Earlier { .. }
-            | Self::BeginCommit { .. }
-            | Self::Prepare { .. }
-            | Self::Decision { .. }
-            | Self::DecisionReq { .. } => None,
-        }
-    }
 }
 
 fn are_prepared(votes: &Votes) -> bool {

@@ -172,13 +172,7 @@ impl Node {
     }
 
     /// Handles a decision message in the RM role.
-    pub(super) fn on_participant_decision(
-        &mut self,
-        cx: &mut Cx<'_>,
-        from: ProcessId,
-        txn: TxnId,
-        outcome: TxnOutcome,
-    ) {
+    pub(super) fn on_rm_decision(&mut self, cx: &mut Cx<'_>, from: ProcessId, txn: TxnId, outcome: TxnOutcome) {
         if let Some(part) = self.site.parts.get(&txn) {
             cx.note(LEARNS, &[fact(txn), ("from", Fact::Process(from)), ("outcome", outcome.fact())]);
             let has_asked = matches!(part.phase, Phase::Prepared { asked: 1.. });

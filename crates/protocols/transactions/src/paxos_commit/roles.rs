@@ -30,8 +30,10 @@ choices! { Layout {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Roles {
     nodes: u16,
-    layout: Layout,
-    faults: u16,
+    /// The effective layout, which may differ from the requested one in a small cluster.
+    pub layout: Layout,
+    /// F, the number of acceptors that may fail.
+    pub faults: u16,
 }
 
 /// Returns the roles in the running cluster.
@@ -54,16 +56,6 @@ impl Roles {
         };
         let faults = u16::try_from(faults).unwrap_or(u16::MAX).min(faults_max);
         Self { nodes, layout, faults }
-    }
-
-    /// Returns the effective layout, which may differ from the requested one in a small cluster.
-    pub(crate) fn layout(self) -> Layout {
-        self.layout
-    }
-
-    /// Returns F, the number of acceptors that may fail.
-    pub(crate) fn faults(self) -> u16 {
-        self.faults
     }
 
     /// Returns the number of acceptors, 2F + 1.

@@ -33,12 +33,12 @@ impl Spec for PaxosCommit {
     fn setting_notes(node_count: u16, config: &Config, notes: &mut SettingNotes) {
         let roles = config.roles(node_count);
         notes.ignore_clock_jumps();
-        notes.limit("faults", config.faults, roles.faults().into(), "nodes");
+        notes.limit("faults", config.faults, roles.faults.into(), "nodes");
         notes.ignore_if(node_count < 2, &["begin", "layout", "stagger"], "nodes");
-        if roles.layout() != config.layout {
+        if roles.layout != config.layout {
             notes.adjust("layout", "paxos-commit.setting.layout");
         }
-        if roles.layout() == Layout::Together && config.begin == Begin::Participant {
+        if roles.layout == Layout::Together && config.begin == Begin::Participant {
             notes.adjust("begin", "paxos-commit.setting.begin");
         }
     }

@@ -296,7 +296,7 @@ fn every_node_has_a_role_at_any_cluster_size() {
                 assert_eq!(roles.names().nodes(), nodes, "{about}");
                 let mut acceptors: Vec<ProcessId> = roles.acceptors().collect();
                 acceptors.dedup();
-                assert_eq!(acceptors.len(), usize::from(2 * roles.faults() + 1), "{about}");
+                assert_eq!(acceptors.len(), usize::from(2 * roles.faults + 1), "{about}");
                 assert!(acceptors.iter().all(|id| id.0 < nodes), "{about}");
                 assert_eq!(roles.candidates().len(), roles.candidate_count(), "{about}");
                 let is_all =
@@ -306,7 +306,7 @@ fn every_node_has_a_role_at_any_cluster_size() {
         }
     }
     let roles = Roles::new(12, Layout::Apart, 2);
-    assert_eq!((roles.rm_count(), roles.faults()), (6, 2));
+    assert_eq!((roles.rm_count(), roles.faults), (6, 2));
 }
 
 #[test]

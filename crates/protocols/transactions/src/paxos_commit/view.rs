@@ -10,11 +10,11 @@ use super::record::Record;
 use super::roles::{Layout, Roles};
 use super::{MANAGER, PaxosCommit, Timer, diagram};
 use crate::atomic_commit::costs::{Costs, Formula, Term};
-use crate::atomic_commit::diagram::CommitDiagram;
+use crate::atomic_commit::diagram::{CommitDiagram, blocked};
 use crate::atomic_commit::members::render_members;
 use crate::atomic_commit::site::LogRecord;
 use crate::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
-use crate::atomic_commit::{TxnId, TxnOutcome, view};
+use crate::atomic_commit::{TxnId, TxnOutcome, view, why};
 use consistory_kernel::{Map, ProcessId, World};
 use consistory_protocol_api::blocks::cards::{field, process_text, sign, text_field, word_field};
 use consistory_protocol_api::blocks::why::{names, number};
@@ -24,11 +24,7 @@ use consistory_protocol_api::{Glyph, Render, forward, names_of};
 use consistory_scene::{Arg, Card, Emphasis, Field, QuorumProgress, Text, Tone, text};
 
 impl Render for PaxosCommit {
-    const NARRATION: Narration<Self> = Narration {
-        data: crate::atomic_commit::why::data,
-        situation: crate::atomic_commit::diagram::blocked,
-        ..Narration::DECISIONS
-    };
+    const NARRATION: Narration<Self> = Narration { data: why::data, situation: blocked, ..Narration::DECISIONS };
     render_members!();
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
@@ -56,7 +52,6 @@ impl Render for PaxosCommit {
 
     fn message_fields(message: &Message) -> Vec<Field> {
         let mut fields = vec![view::txn_field(message.txn())];
-        fields.extend(message.ballot().map(ballot_field));
         match message {
             Message::Work { actions, .. } => fields.push(view::work_field(actions)),
             Message::Worked { life, reads, .. } => fields.extend(view::worked_fields(*life, reads.as_deref())),
@@ -68,12 +63,21 @@ impl Render for PaxosCommit {
                 fields.extend(head_fields(head));
                 fields.extend(vote.map(|vote| word_field("paxos-commit.field.vote", vote.word())));
             }
-            Message::Prepare { head } | Message::DecisionReq { head } | Message::Phase1a { head, .. } => {
+            Message::Prepare { head } | Message::DecisionReq { head } => fields.extend(head_fields(head)),
+            Message::Phase1a { head, ballot } => {
+                fields.push(ballot_field(*ballot));
                 fields.extend(head_fields(head));
             }
-            Message::Phase1b { accepted, .. } => fields.extend(accepted_fields(accepted)),
-            Message::Phase2a { votes, .. } | Message::Phase2b { votes, .. } => fields.extend(vote_fields(votes)),
-            Message::Nack { promised, .. } => {
+            Message::Phase1b { ballot, accepted, .. } => {
+                fields.push(ballot_field(*ballot));
+                fields.extend(accepted_fields(accepted));
+            }
+            Message::Phase2a { ballot, votes, .. } | Message::Phase2b { ballot, votes, .. } => {
+                fields.push(ballot_field(*ballot));
+                fields.extend(vote_fields(votes));
+            }
+            Message::Nack { ballot, promised, .. } => {
+                fields.push(ballot_field(*ballot));
                 fields.push(text_field("paxos-commit.field.promised", ballot_text(*promised)));
             }
             Message::Decision { outcome, .. } => fields.push(view::decision_field(*outcome)),
@@ -175,7 +179,7 @@ fn role(roles: Roles, id: ProcessId, node: &Node) -> RoleStyle {
 
 /// Returns the translation key of an idle node's role, abbreviated if the badge of a decision needs the room.
 fn idle_role(roles: Roles, id: ProcessId, has_decided: bool) -> &'static str {
-    match (roles.layout(), id == MANAGER, roles.is_acceptor(id)) {
+    match (roles.layout, id == MANAGER, roles.is_acceptor(id)) {
         (Layout::Apart, true, _) => "paxos-commit.role.manager",
         (Layout::Leader, true, _) => "paxos-commit.role.manager_acceptor",
         (Layout::Together, true, _) => "paxos-commit.role.everything",

@@ -15,7 +15,6 @@ use crate::atomic_commit::checker::MonitorEvent;
 use crate::atomic_commit::op::Reply;
 use crate::atomic_commit::site::{LogRecord, Site};
 use crate::atomic_commit::why::{decides, records};
-use crate::atomic_commit::work::abort_work;
 use crate::atomic_commit::{TxnId, TxnOutcome, fact, number};
 use consistory_kernel::{Map, MarkKind, NodeSet, ProcessId, trace};
 use consistory_protocol_api::blocks::kv::Key;
@@ -142,8 +141,7 @@ impl Node {
             let report = part.report();
             self.send(cx, from, Message::Recovering { txn, report });
         } else if part.stage == Stage::Working && cx.me() != MANAGER {
-            records(cx, &self.site.log, txn, || Decision::step(text!("transaction.why.unvoted")));
-            abort_work(self, cx, txn);
+            self.abort_unvoted(cx, txn);
             self.send(cx, from, Message::Decision { txn, outcome: TxnOutcome::Abort });
         }
     }

@@ -81,7 +81,7 @@ impl Node {
     }
 
     /// Aborts unilaterally, as a participant that has not voted or as the manager while it collects votes.
-    fn abort_unvoted(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
+    pub(super) fn abort_unvoted(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         records(cx, &self.site.log, txn, || Decision::step(text!("transaction.why.unvoted")));
         if cx.me() == MANAGER {
             self.decide(cx, txn, TxnOutcome::Abort);

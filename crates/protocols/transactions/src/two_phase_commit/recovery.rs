@@ -14,7 +14,7 @@ use crate::atomic_commit::outbox::Outbox;
 use crate::atomic_commit::site::{LogRecord, Site};
 use crate::atomic_commit::why::{decides, records};
 use crate::atomic_commit::{Member, TxnId, TxnOutcome, fact, number};
-use consistory_kernel::{Map, MarkKind, ProcessId, trace};
+use consistory_kernel::{Map, MarkKind, trace};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::decisions::{Decision, Weight};
 use consistory_scene::text;
@@ -65,7 +65,15 @@ impl Node {
                     self.coordinated.insert(txn, CoordinatorTxn::new(members.clone()));
                 }
                 Record::Decided { outcome, targets, reads, .. } => {
-                    self.replay_decision(cx, txn, *outcome, targets, reads);
+                    if cx.config().begin(cx.node_count()) != Begin::Participant {
+                        self.site.sessions.end(txn, Reply::from_outcome(*outcome, reads.clone()));
+                    }
+                    if cx.config().is_acknowledged(*outcome) && !targets.is_empty() {
+                        let state = self.coordinated.entry(txn).or_insert_with(|| CoordinatorTxn::new(Vec::new()));
+                        state.decided = Some((*outcome, targets.clone()));
+                    } else {
+                        self.coordinated.remove(&txn);
+                    }
                     self.replay_learned(&mut prepared, txn, *outcome);
                 }
                 Record::End { .. } => {
@@ -88,26 +96,6 @@ impl Node {
             }
         }
         prepared
-    }
-
-    fn replay_decision(
-        &mut self,
-        cx: &Cx<'_>,
-        txn: TxnId,
-        outcome: TxnOutcome,
-        targets: &[ProcessId],
-        reads: &[Option<i64>],
-    ) {
-        if cx.config().begin(cx.node_count()) != Begin::Participant {
-            self.site.sessions.end(txn, Reply::from_outcome(outcome, reads.to_vec()));
-        }
-        let waiting = if cx.config().is_acknowledged(outcome) { targets.to_vec() } else { Vec::new() };
-        if waiting.is_empty() {
-            self.coordinated.remove(&txn);
-        } else {
-            let coordination = self.coordinated.entry(txn).or_insert_with(|| CoordinatorTxn::new(Vec::new()));
-            coordination.decided = Some((outcome, waiting));
-        }
     }
 
     /// Replays a decision at a participant, and redoes the writes if it is a commit.

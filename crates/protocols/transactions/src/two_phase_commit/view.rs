@@ -6,11 +6,11 @@ use super::node::{CoordinatorTxn, Node, ParticipantTxn, Phase};
 use super::record::Record;
 use super::{COORDINATOR, Timer, TwoPhaseCommit, diagram};
 use crate::atomic_commit::costs::{Costs, Formula};
-use crate::atomic_commit::diagram::{CommitDiagram, evidence};
+use crate::atomic_commit::diagram::{CommitDiagram, blocked, evidence};
 use crate::atomic_commit::members::render_members;
 use crate::atomic_commit::site::LogRecord;
 use crate::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
-use crate::atomic_commit::{TxnOutcome, Vote, view};
+use crate::atomic_commit::{TxnOutcome, Vote, view, why};
 use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::cards::word_field;
 use consistory_protocol_api::blocks::why::{names, number};
@@ -20,11 +20,7 @@ use consistory_protocol_api::{Glyph, Render, forward};
 use consistory_scene::{Card, Emphasis, Field, QuorumProgress, Text, Tone, text};
 
 impl Render for TwoPhaseCommit {
-    const NARRATION: Narration<Self> = Narration {
-        data: crate::atomic_commit::why::data,
-        situation: crate::atomic_commit::diagram::blocked,
-        ..Narration::DECISIONS
-    };
+    const NARRATION: Narration<Self> = Narration { data: why::data, situation: blocked, ..Narration::DECISIONS };
     render_members!();
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

@@ -13,7 +13,7 @@ pub(crate) use thumbnail::Thumbnail;
 use crate::browser::focus;
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::form::input_value;
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, state_setter, use_store};
 use address::use_address;
 use overview::Overview;
 use wasm_bindgen::JsCast;
@@ -38,10 +38,7 @@ pub(crate) fn Catalog() -> Html {
         }
     });
 
-    let oninput = Callback::from({
-        let query = query.setter();
-        move |event: InputEvent| query.set(input_value(&event))
-    });
+    let oninput = state_setter(&query, |event: InputEvent| input_value(&event));
     let clear = Callback::from({
         let (query, field) = (query.setter(), field.clone());
         move |_| {

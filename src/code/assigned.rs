@@ -21,7 +21,7 @@ pub(super) fn use_assignment(workspace: &Workspace) -> Html {
     let assigned = &workspace.assigned;
     // Outside an assignment, `on_change` is a callback that does nothing.
     let on_change = assigned.as_ref().map(|assigned| assigned.on_change.clone()).unwrap_or_default();
-    let record = assigned.as_ref().map(|_| workspace.record().clone());
+    let record = assigned.as_ref().map(|_| workspace.record.clone());
     // When the best result changes, report it at once.
     use_effect_with(record.as_ref().map(|record| record.checked().map(|(_, score)| score)), {
         let on_change = on_change.clone();

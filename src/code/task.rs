@@ -58,7 +58,7 @@ pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
             <p>{ text(challenge.map_or("workspace.draft", |challenge| challenge.task)) }</p>
             { draft_offer(workspace) }
             { challenge.map(|challenge| goals(workspace, challenge)) }
-            <p>{ text(workspace.workload().contract()) }</p>
+            <p>{ text(workspace.options.workload().contract()) }</p>
             { challenge.map_or_else(|| options(workspace), |challenge| help(workspace, challenge)) }
             { hand_in(workspace) }
             <h2>{ store.word("workspace.api") }</h2>
@@ -107,7 +107,7 @@ fn goals(workspace: &Workspace, challenge: &Challenge) -> Html {
 
 fn help(workspace: &Rc<Workspace>, challenge: &'static Challenge) -> Html {
     let store = &workspace.store;
-    let hints_shown = workspace.record().hints;
+    let hints_shown = workspace.record.hints;
     let hints = challenge.hints.iter().take(hints_shown);
     let has_hints = workspace.assigned.as_ref().is_none_or(|assigned| assigned.has_hints);
     let next_hint = workspace.action(|workspace| workspace.update_record(|record| record.hints += 1));

@@ -87,7 +87,7 @@ pub(super) fn use_workspace(store: &Store, address: &Rc<Address>) -> Rc<Workspac
         let draft = open_draft(store, &record_key(address), &state.starter(store.language()));
         // The progress may have been imported, deleted or restored by a learning platform in the meantime.
         if *draft.borrow().text() != *state.source {
-            let show = if state.record().attempt.is_empty() { Draft::start_from } else { Draft::replace };
+            let show = if state.record.attempt.is_empty() { Draft::start_from } else { Draft::replace };
             show(&mut draft.borrow_mut(), &state.source);
         }
         draft
@@ -242,17 +242,14 @@ impl Workspace {
 
     /// Returns the callback that opens a program, a recording or logs. The first file decides which they are.
     pub(super) fn file_opener(self: &Rc<Self>) -> Callback<Vec<File>> {
-        self.callback(|this, files: Vec<File>| this.picker(files.clone()).read_first(&files))
-    }
-
-    fn picker(self: &Rc<Self>, files: Vec<File>) -> Picker {
-        Picker {
-            bytes_max: RECORDING_BYTES_MAX,
-            too_large: || SessionError::new(text!("program.recording.too-large", max = RECORDING_BYTES_MAX >> 20)),
-            on_file: self.callback(move |this, picked: Picked| {
-                _ = this.ok_or_show_error(picked.and_then(|(name, bytes)| this.open_file(&name, &bytes, &files)));
-            }),
-        }
+        self.callback(|this, files: Vec<File>| {
+            let all = files.clone();
+            let on_file = this.callback(move |this, picked: Picked| {
+                _ = this.ok_or_show_error(picked.and_then(|(name, bytes)| this.open_file(&name, &bytes, &all)));
+            });
+            let too_large = || SessionError::new(text!("program.recording.too-large", max = RECORDING_BYTES_MAX >> 20));
+            Picker { bytes_max: RECORDING_BYTES_MAX, too_large, on_file }.read_first(&files);
+        })
     }
 
     /// Opens the first of `files`, which has this name and content.

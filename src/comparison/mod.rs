@@ -107,7 +107,7 @@ pub(crate) fn ComparisonView() -> Html {
         html! {
             <div class={classes!("versus-stages", (has_columns && column_width < NARROW_WIDTH).then_some("versus-narrow"))}>
                 for (index, (side, left_out)) in sides.iter().zip(&left_out).enumerate() {
-                    { side.view(store, index, *left_out, in_heads.get(index), false) }
+                    { side.view(store, *left_out, in_heads.get(index), false) }
                 }
             </div>
         }
@@ -118,7 +118,7 @@ pub(crate) fn ComparisonView() -> Html {
     let overview = if has_viewer {
         html! { <div class="versus-viewed">{ lazy(LazyId::NodeView) }{ stages() }</div> }
     } else if is_single && let Some(side) = sides.get(shown) {
-        let run = side.view(store, shown, left_out[shown], trade_offs.get(shown), true);
+        let run = side.view(store, left_out[shown], trade_offs.get(shown), true);
         single(store, [run, picker(store, &measurements, shown, &on_pick)], &measurements, &results, is_busy)
     } else if has_columns {
         html! { <div class="versus-columns">{ head }{ stages() }{ results::in_columns(store, &measurements, &results, is_busy) }</div> }

@@ -19,6 +19,8 @@ use yew::prelude::*;
 
 /// A participant's run, with its own store.
 pub(super) struct Side {
+    /// The index of the run in the comparison.
+    index: usize,
     name: Text,
     pub(super) store: Store,
     _subscriptions: [Subscription; 5],
@@ -36,7 +38,7 @@ impl Side {
             leader.clock().frames.subscribe(move |now| for_frames.clock().frames.notify(now)),
             leader.clock().ticks.subscribe(move |now| for_ticks.clock().ticks.notify(now)),
         ];
-        Self { name: run.name.clone(), store, _subscriptions: subscriptions }
+        Self { index, name: run.name.clone(), store, _subscriptions: subscriptions }
     }
 
     /// Returns the width that this side's diagram needs, in unscaled CSS pixels.
@@ -46,19 +48,12 @@ impl Side {
 
     /// Renders the side. `skipped` is the number of scripted commands that the run could not apply. A side that
     /// `is_picked` has its name on the picker's button, and a heading for screen readers only.
-    pub(super) fn view(
-        &self,
-        leader: &Store,
-        index: usize,
-        skipped: usize,
-        trade_off: Option<&TradeOff>,
-        is_picked: bool,
-    ) -> Html {
-        let heading = format!("versus-run-{index}");
+    pub(super) fn view(&self, leader: &Store, skipped: usize, trade_off: Option<&TradeOff>, is_picked: bool) -> Html {
+        let heading = format!("versus-run-{}", self.index);
         let missing = text!("versus.left-out", count = count(skipped));
         html! {
             // A new key remounts the cluster view with the new store.
-            <section key={format!("{}-{index}", leader.run_id())} class="versus-run" aria-labelledby={heading.clone()}>
+            <section key={format!("{}-{}", leader.run_id(), self.index)} class="versus-run" aria-labelledby={heading.clone()}>
                 <div class="versus-run-head">
                     <h2 id={heading.clone()} class={if is_picked { "sr-only" } else { "versus-run-title" }}>
                         { leader.text(&self.name) }

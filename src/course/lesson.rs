@@ -154,7 +154,7 @@ pub(super) fn LessonView(props: &LessonProps) -> Html {
                     { banner(Some("status"), store.word("course.watch"), skip) }
                 }
                 { has_run.then(|| player.banner(store, "course.back-to-lesson")) }
-                { navigation(store, has_run.then_some(&player), (index, lesson.steps.len()), chosen.is_some(), is_settled, &go) }
+                { navigation(store, props, has_run.then_some(&player), chosen.is_some(), is_settled) }
             </div>
         </>
     }
@@ -174,22 +174,18 @@ fn step_result(lesson: &Lesson, record: &LessonRecord, index: usize) -> Option<b
     record.is_done(lesson, index).then(|| answered.is_none_or(|(question, chosen)| question.answers[chosen].is_correct))
 }
 
-fn navigation(
-    store: &Store,
-    player: Option<&Player>,
-    (index, steps): (usize, usize),
-    has_answer: bool,
-    is_settled: bool,
-    go: &Callback<usize>,
-) -> Html {
+/// Renders the buttons below a step. `player` is given if the step has a run.
+fn navigation(store: &Store, props: &LessonProps, player: Option<&Player>, has_answer: bool, is_settled: bool) -> Html {
+    let index = props.step;
+    let go = |index| props.on_step.reform(move |_| (index, true));
     html! {
         <div class="course-navigation">
             if index > 0 {
-                { button(store, "button", "course.back", go.reform(move |_| index - 1)) }
+                { button(store, "button", "course.back", go(index - 1)) }
             }
             { player.map(|player| player.replay_button(store)) }
-            if is_settled && index + 1 < steps {
-                { button(store, "button button-primary course-next", "course.next", go.reform(move |_| index + 1)) }
+            if is_settled && index + 1 < props.lesson.steps.len() {
+                { button(store, "button button-primary course-next", "course.next", go(index + 1)) }
             } else if !is_settled && !has_answer {
                 { question_button(store) }
             }

@@ -39,6 +39,19 @@ pub(crate) fn link_to(store: &Store, class: &'static str, href: String, content:
     page_link(class, href, false, content, open)
 }
 
+/// Renders the link to a challenge or an exercise as an item of a list, with a mark if it is solved.
+pub(super) fn chip(store: &Store, href: String, is_solved: bool, label: Html) -> Html {
+    let content = html! {
+        <>
+            if is_solved {
+                <span class="course-mark tone-good" role="img" aria-label={store.word("course.solved")}>{ "✓" }</span>
+            }
+            { label }
+        </>
+    };
+    html! { <li>{ link_to(store, "course-chip", href, content) }</li> }
+}
+
 /// Renders a document's markup, which its parser has made safe.
 pub(super) fn inline(markup: &consistory_course::Html) -> Html {
     safe_html(&markup.with_links_to(&url::href("")))

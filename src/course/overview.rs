@@ -2,7 +2,7 @@
 
 use super::challenge::level_key;
 use super::layout::Page;
-use super::markup::{inline, link, link_to, out_of, word_link};
+use super::markup::{chip, inline, link, link_to, out_of, word_link};
 use super::quiz::practice;
 use super::transfer::Transfer;
 use super::{programming, progress};
@@ -76,7 +76,11 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
             <p class="course-summary">{ store.word("course.programming-says") }</p>
             { super::track(store) }
             <h2>{ store.word("course.lecturers") }</h2>
-            <ul class="course-tools">{ for tools.iter().map(|tool| tool.render(store)) }</ul>
+            <ul class="course-tools">
+                for tool in &tools {
+                    <li><h3>{ word_link(store, "", &tool.address, tool.title) }</h3><p>{ store.word(tool.summary) }</p></li>
+                }
+            </ul>
             <Transfer {on_change} />
         </Page>
     }
@@ -203,16 +207,8 @@ pub(super) fn Practice(&PracticeProps { entry }: &PracticeProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
     let progress = progress::read(store);
     let chip = |address: Address, title: String, kind: &'static str, is_done: bool| {
-        let content = html! {
-            <>
-                if is_done {
-                    <span class="course-mark tone-good" role="img" aria-label={store.word("course.solved")}>{ "✓" }</span>
-                }
-                <span>{ title }</span>
-                <span class="course-chip-kind">{ store.word(kind) }</span>
-            </>
-        };
-        html! { <li>{ link(store, "course-chip", &address, content) }</li> }
+        let label = html! { <><span>{ title }</span><span class="course-chip-kind">{ store.word(kind) }</span></> };
+        chip(store, address.to_string(), is_done, label)
     };
     let challenges = entry.challenges().map(|entry| {
         let address = Address::Document(Origin::Challenge(entry), None);
@@ -236,13 +232,6 @@ struct Tool {
     address: Address,
     title: &'static str,
     summary: &'static str,
-}
-
-impl Tool {
-    fn render(&self, store: &Store) -> Html {
-        let link = word_link(store, "", &self.address, self.title);
-        html! { <li><h3>{ link }</h3><p>{ store.word(self.summary) }</p></li> }
-    }
 }
 
 fn tools() -> [Tool; 5] {

@@ -1,6 +1,6 @@
 //! The lists of programming challenges: all of them, and those of a week.
 
-use super::markup::link_to;
+use super::markup::{chip, link_to};
 use super::progress;
 use crate::browser::url::{CODE, LOGS};
 use crate::store::Store;
@@ -13,7 +13,7 @@ pub(crate) fn track(store: &Store) -> Html {
     let progress = progress::read(store);
     let numbered = |(number, challenge): (u32, &Challenge)| {
         let label = html! { <span>{ format!("{number}. {}", store.word(challenge.title)) }</span> };
-        chip(store, &progress, challenge, label)
+        chip(store, challenge.address(), progress.has_passed(challenge), label)
     };
     html! {
         <ul class="course-chips" aria-label={store.word("course.programming")}>
@@ -26,34 +26,23 @@ pub(crate) fn track(store: &Store) -> Html {
 
 /// Renders the challenges that end a week, each with how far the learner has come.
 pub(super) fn of_week(store: &Store, progress: &Progress, challenges: &[&Challenge]) -> Html {
-    let label = |challenge: &Challenge| {
-        html! {
+    let item = |challenge: &Challenge| {
+        let label = html! {
             <>
                 <span>{ store.word(challenge.title) }</span>
                 if progress.program(challenge).is_some() && !progress.has_passed(challenge) {
                     <span class="course-chip-kind">{ store.word("course.program.begun") }</span>
                 }
             </>
-        }
+        };
+        chip(store, challenge.address(), progress.has_passed(challenge), label)
     };
     html! {
         if !challenges.is_empty() {
             <div class="course-week-programs">
                 <h3>{ store.word("course.program.of-week") }</h3>
-                <ul class="course-chips">{ for challenges.iter().map(|challenge| chip(store, progress, challenge, label(challenge))) }</ul>
+                <ul class="course-chips">{ for challenges.iter().copied().map(item) }</ul>
             </div>
         }
     }
-}
-
-fn chip(store: &Store, progress: &Progress, challenge: &Challenge, label: Html) -> Html {
-    let content = html! {
-        <>
-            if progress.has_passed(challenge) {
-                <span class="course-mark tone-good" role="img" aria-label={store.word("course.solved")}>{ "✓" }</span>
-            }
-            { label }
-        </>
-    };
-    html! { <li>{ link_to(store, "course-chip", challenge.address(), content) }</li> }
 }

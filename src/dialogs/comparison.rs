@@ -28,6 +28,7 @@ type Settings = Vec<(String, String)>;
 /// The predefined comparisons, with their scripts.
 type Scripts = Vec<(&'static ComparisonItem, String)>;
 
+#[derive(Clone)]
 struct Form {
     sides: UseStateHandle<Vec<Participant>>,
     script: DraftHandle,
@@ -100,18 +101,15 @@ impl Form {
         let mut list: Vec<Choice> =
             self.presets.iter().map(|(item, _)| (item.id.to_owned(), store.word(item.title))).collect();
         list.push((CUSTOM.to_owned(), store.word("versus.own-text")));
-        let onchange = {
-            let (script, problem, field) = (self.script.clone(), self.problem.clone(), self.field.clone());
-            let presets = self.presets.clone();
-            Callback::from(move |event: Event| {
-                let id = input_value(&event);
-                problem.set(None);
-                match presets.iter().find(|(item, _)| item.id == id) {
-                    Some((_, text)) => script.update(|draft| draft.start_from(text)),
-                    None => select(&field, None),
-                }
-            })
-        };
+        let form = self.clone();
+        let onchange = Callback::from(move |event: Event| {
+            let id = input_value(&event);
+            form.problem.set(None);
+            match form.presets.iter().find(|(item, _)| item.id == id) {
+                Some((_, text)) => form.script.update(|draft| draft.start_from(text)),
+                None => select(&form.field, None),
+            }
+        });
         let problem = self.problem.setter();
         let oninput = self.script.on_input().reform(move |event: InputEvent| {
             problem.set(None);
@@ -143,11 +141,10 @@ impl Form {
     }
 
     fn compare(&self, store: &Store) -> Callback<MouseEvent> {
-        let (store, sides, script) = (store.clone(), self.sides.clone(), self.script.clone());
-        let (problem, field) = (self.problem.clone(), self.field.clone());
-        Callback::from(move |_| {
-            let (text, problem, field) = (text_of(&sides, &script.text()), problem.clone(), field.clone());
-            store.open_text(text, move |store, opened| match opened {
+        let form = self.clone();
+        store.callback(move |store, _| {
+            let Self { sides, script, problem, field, .. } = form.clone();
+            store.open_text(text_of(&sides, &script.text()), move |store, opened| match opened {
                 Ok(()) => store.update_view(ViewChange::CloseDialog),
                 Err(error) => {
                     let error = relative_to_script(error);

@@ -22,18 +22,6 @@ thread_local! {
     static LAST: Cell<Requirements> = Cell::default();
 }
 
-fn choice(
-    store: &Store,
-    answers: &UseStateHandle<Requirements>,
-    kind: &'static str,
-    title: &'static str,
-    checked: bool,
-    next: Requirements,
-) -> Html {
-    let onchange = state_setter(answers, move |_: Event| next);
-    html! { <label key={title}><input type={kind} name={kind} {checked} {onchange} />{ store.word(title) }</label> }
-}
-
 /// The guide. It starts with the answers in the URL, or with the user's previous ones.
 #[component]
 pub(crate) fn Guide() -> Html {
@@ -53,6 +41,10 @@ pub(crate) fn Guide() -> Html {
 
     let advice = answers.advise();
     let link = format!("{}?{QUERY}={}", page_url(), answers.text());
+    let choice = |kind: &'static str, title: &'static str, checked: bool, next: Requirements| {
+        let onchange = state_setter(&state, move |_: Event| next);
+        html! { <label key={title}><input type={kind} name={kind} {checked} {onchange} />{ store.word(title) }</label> }
+    };
     html! {
         <>
             <div class="guide">
@@ -60,13 +52,13 @@ pub(crate) fn Guide() -> Html {
                     <fieldset>
                         <legend class="panel-subtitle">{ store.word("guide.topic") }</legend>
                         for (topic, item) in TOPICS.iter().enumerate() {
-                            { choice(store, &state, "radio", item.name, topic == answers.topic, Requirements { topic, needs: 0 }) }
+                            { choice("radio", item.name, topic == answers.topic, Requirements { topic, needs: 0 }) }
                         }
                     </fieldset>
                     <fieldset>
                         <legend class="panel-subtitle">{ store.word("guide.needs") }</legend>
                         for (index, trial) in TOPICS[answers.topic].trials.iter().enumerate().skip(1) {
-                            { choice(store, &state, "checkbox", trial.name, answers.needs >> index & 1 == 1, Requirements { needs: answers.needs ^ 1 << index, ..answers }) }
+                            { choice("checkbox", trial.name, answers.needs >> index & 1 == 1, Requirements { needs: answers.needs ^ 1 << index, ..answers }) }
                         }
                     </fieldset>
                 </div>

@@ -2,7 +2,7 @@
 
 use crate::browser::url;
 use crate::store::settings::SettingChange;
-use crate::store::{Dialog, Store, ViewChange};
+use crate::store::{Dialog, ViewChange};
 use crate::ui::elements::{button, dialog_button};
 use crate::ui::form::is_checked;
 use crate::ui::hooks::{Watch, use_store};
@@ -45,44 +45,31 @@ const GESTURES: [&str; 7] = [
     "help.grab-twin",
 ];
 
-fn cap(store: &Store, cap: KeyCap) -> Html {
-    let text = match cap {
-        KeyCap::Symbol(symbol) => symbol.to_owned(),
-        KeyCap::Word(key) => store.word(key),
-    };
-    html! { <kbd>{ text }</kbd> }
-}
-
-/// Renders a switch for a boolean setting. `id` is the element id of its description.
-fn switch(
-    store: &Store,
-    id: &'static str,
-    (title, explanation): (&'static str, &'static str),
-    on: bool,
-    change: fn(bool) -> SettingChange,
-) -> Html {
-    let onchange = store.callback(move |store, event: Event| store.update_settings(change(is_checked(&event))));
-    html! {
-        <div class="switch-row">
-            <label class="switch">
-                <input type="checkbox" role="switch" checked={on} aria-describedby={id} {onchange} />
-                <span>{ store.word(title) }</span>
-            </label>
-            <p {id} class="note">{ store.word(explanation) }</p>
-        </div>
-    }
-}
-
 #[component]
 pub(crate) fn Help() -> Html {
     let store = &use_store(Watch::SETTINGS);
     let settings = store.settings();
-    let single_keys = ("help.single-keys", "help.single-keys-why");
-    let motion = ("help.motion", "help.motion-why");
+    // `id` is the element id of the explanation.
+    let switch = |id: &'static str, title, explanation, checked: bool, change: fn(bool) -> SettingChange| {
+        let onchange = store.callback(move |store, event: Event| store.update_settings(change(is_checked(&event))));
+        html! {
+            <div class="switch-row">
+                <label class="switch">
+                    <input type="checkbox" role="switch" {checked} aria-describedby={id} {onchange} />
+                    <span>{ store.word(title) }</span>
+                </label>
+                <p {id} class="note">{ store.word(explanation) }</p>
+            </div>
+        }
+    };
     let start = store.callback(move |store, _: MouseEvent| {
         store.update_view(ViewChange::CloseDialog);
         store.open(&url::tour());
     });
+    let label = |cap: KeyCap| match cap {
+        KeyCap::Symbol(symbol) => symbol.to_owned(),
+        KeyCap::Word(key) => store.word(key),
+    };
     html! {
         <>
             <p>{ store.word("help.intro") }</p>
@@ -103,14 +90,14 @@ pub(crate) fn Help() -> Html {
                 <tbody>
                     for (caps, description) in KEYS {
                         <tr key={description}>
-                            <td class="key-caps">for key_cap in caps { { cap(store, *key_cap) }{ " " } }</td>
+                            <td class="key-caps">for cap in caps { <kbd>{ label(*cap) }</kbd>{ " " } }</td>
                             <td>{ store.word(description) }</td>
                         </tr>
                     }
                 </tbody>
             </table>
-            { switch(store, "single-keys-why", single_keys, settings.single_keys, SettingChange::SingleKeys) }
-            { switch(store, "motion-why", motion, settings.reduced_motion, SettingChange::ReducedMotion) }
+            { switch("single-keys-why", "help.single-keys", "help.single-keys-why", settings.single_keys, SettingChange::SingleKeys) }
+            { switch("motion-why", "help.motion", "help.motion-why", settings.reduced_motion, SettingChange::ReducedMotion) }
             <h3 class="panel-subtitle">{ store.word("help.grab") }</h3>
             <ul class="plain-list">
                 for key in GESTURES {

@@ -119,11 +119,6 @@ impl Observed {
         self.kind = session.matrix().map_or(self.kind, |matrix| matrix.kind);
     }
 
-    /// Returns whether nodes can join and leave any of the clusters.
-    fn is_open(&self) -> bool {
-        self.scenes.iter().any(|scene| scene.is_open)
-    }
-
     fn cards(&self) -> impl Iterator<Item = &Card> {
         self.scenes.iter().flat_map(|scene| &scene.cards)
     }
@@ -257,7 +252,7 @@ fn node_entries(store: &Store, observed: &Observed) -> Vec<LegendRow> {
     {
         let is_visible = observed.cards().any(|card| card.status == status);
         // Only protocols with dynamic membership have absent nodes.
-        if status == Status::Absent && !observed.is_open() {
+        if status == Status::Absent && !observed.scenes.iter().any(|scene| scene.is_open) {
             continue;
         }
         entries.push(entry(border(store, &Card { status, ..blank_card() }), store.word(word), is_visible));

@@ -2,8 +2,7 @@
 
 use super::links::heal_button;
 use crate::i18n::count;
-use crate::store::Store;
-use crate::ui::form::{Choice, choices, input_value, primary_button};
+use crate::ui::form::{choices, input_value, primary_button};
 use crate::ui::hooks::{Watch, state_updater, use_store};
 use consistory_kernel::{Edit, ProcessId};
 use consistory_scene::{Scene, text};
@@ -35,26 +34,6 @@ fn to_groups(assignments: &[(ProcessId, usize)]) -> Vec<Vec<ProcessId>> {
     groups.into_iter().filter(|group| !group.is_empty()).collect()
 }
 
-fn group_selector(
-    store: &Store,
-    assignments: &UseStateHandle<Assignments>,
-    (id, group): (ProcessId, usize),
-    groups: usize,
-    is_client: bool,
-) -> Html {
-    let onchange = state_updater(assignments, move |assignments, event| {
-        for (_, old) in assignments.iter_mut().filter(|(other, _)| *other == id) {
-            *old = input_value(&event).parse().unwrap_or(*old);
-        }
-    });
-    let everyone = is_client.then(|| (UNASSIGNED.to_string(), store.word("faults.everyone")));
-    let numbered =
-        (1..=groups).map(|number| (number.to_string(), store.text(&text!("faults.group", number = count(number)))));
-    let list: Vec<Choice> = everyone.into_iter().chain(numbered).collect();
-    let name = store.text(&text!("faults.group-of", process = id));
-    choices(None, Some(name), list, &group.to_string(), onchange)
-}
-
 /// A form that assigns each process to a group. It starts with the current partition.
 #[component]
 pub(crate) fn Partition() -> Html {
@@ -72,12 +51,23 @@ pub(crate) fn Partition() -> Html {
     if assignments.len() < 2 {
         return html! { <p class="empty">{ store.word("faults.only-one") }</p> };
     }
-    let is_client = |id: ProcessId| scene.card(id).is_none();
     let highest = assignments.iter().map(|(_, group)| *group).max().unwrap_or(1);
     let groups = assignments.len().min(MAX_GROUPS).max(highest);
     let is_partition = to_groups(&assignments).len() > 1;
     let apply = store.action(Edit::Partition(to_groups(&assignments)));
     let name = |id: ProcessId| store.text(&text!("faults.process", process = id));
+    let selector = |id: ProcessId, group: usize| {
+        let onchange = state_updater(&state, move |assignments, event| {
+            for (_, old) in assignments.iter_mut().filter(|(other, _)| *other == id) {
+                *old = input_value(&event).parse().unwrap_or(*old);
+            }
+        });
+        let is_client = scene.card(id).is_none();
+        let everyone = is_client.then(|| (UNASSIGNED.to_string(), store.word("faults.everyone")));
+        let numbered = |number: usize| (number.to_string(), store.text(&text!("faults.group", number = count(number))));
+        let list = everyone.into_iter().chain((1..=groups).map(numbered)).collect();
+        choices(None, Some(store.text(&text!("faults.group-of", process = id))), list, &group.to_string(), onchange)
+    };
     html! {
         <>
             <p class="note">{ store.word("faults.partition-why") }</p>
@@ -85,7 +75,7 @@ pub(crate) fn Partition() -> Html {
                 for (id, group) in assignments {
                     <li key={id.0} class="group-pick">
                         <strong class="fault-name">{ name(id) }</strong>
-                        { group_selector(store, &state, (id, group), groups, is_client(id)) }
+                        { selector(id, group) }
                     </li>
                 }
             </ul>

@@ -23,8 +23,7 @@ struct Draft {
 
 impl Draft {
     fn new(store: &Store, scene: &Scene) -> Option<Self> {
-        let selected = store.read_view(|view| view.selection);
-        let chosen = match selected {
+        let chosen = match store.read_view(|view| view.selection) {
             Some(Selection::Process(id)) => Some(id),
             Some(Selection::Message(_) | Selection::Step(_) | Selection::Entry(..)) | None => None,
         };

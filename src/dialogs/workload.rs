@@ -1,7 +1,6 @@
 //! Forms for client workloads: the operation mix, the rate, the target node and the timeouts.
 
 use super::command_form::{Field, keyword_options, use_command_form};
-use crate::store::Store;
 use crate::ui::form::Choice;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_session::check_operation;
@@ -41,23 +40,18 @@ fn timeout_statements(values: &[String]) -> Vec<String> {
     clients(client).map(|client| format!("client-timeouts {client} retry={retry} give_up={give_up}")).collect()
 }
 
-fn all_client_names(store: &Store) -> String {
-    let scene = store.read(|session| session.scene());
-    scene.clients.iter().map(|client| client.name.clone()).collect::<Vec<_>>().join(",")
-}
-
 /// Forms for the workload and the timeouts of clients. Initially they propose reads and writes by every client.
 #[component]
 pub(super) fn WorkloadForm() -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let all_clients = all_client_names(store);
+    let scene = store.read(|session| session.scene());
+    let all_clients = scene.clients.iter().map(|client| client.name.as_str()).collect::<Vec<_>>().join(",");
     let workload_form = use_command_form(&[&all_clients, "60", "40", "0", "0", "2", PACES[0].0, "100", "last"]);
     let timeout_form = use_command_form(&[&all_clients, "250", "2000"]);
     // Whether the protocol supports compare-and-set, and append.
     let supported = *use_memo(store.read(|session| session.protocol()), |protocol| {
         ["cas x 1 2", "append x 1"].map(|example| check_operation(protocol, example).is_ok())
     });
-    let scene = store.read(|session| session.scene());
     if scene.clients.is_empty() {
         return html! { <p class="empty">{ store.word("request.no-clients") }</p> };
     }

@@ -58,9 +58,18 @@ impl Form<'_> {
         onchange: Callback<Event>,
     ) -> Html {
         let chosen = self.address.get(field);
+        let option = |Choice { id, name, .. }: &Choice| {
+            html! { <option value={id.clone()} selected={id == chosen}>{ self.store.text(name) }</option> }
+        };
         let list = html! {
             <select id={element_id(field)} class="select" ~value={chosen.to_owned()} {onchange}>
-                { self.options(groups, chosen) }
+                for (heading, choices) in groups.iter().filter(|(_, choices)| !choices.is_empty()) {
+                    if heading.is_empty() {
+                        { for choices.iter().map(option) }
+                    } else {
+                        <optgroup label={self.store.word(heading)}>{ for choices.iter().map(option) }</optgroup>
+                    }
+                }
             </select>
         };
         self.labelled(label, field, list)
@@ -121,21 +130,6 @@ impl Form<'_> {
         let value = value.to_owned();
         let onchange = on_edit.reform(|event| input_value(&event));
         html! { <input class="input" aria-label={self.store.word(label)} {value} autocapitalize="none" spellcheck="false" {onchange} /> }
-    }
-
-    fn options(&self, groups: &[Group], chosen: &str) -> Html {
-        let option = |Choice { id, name, .. }: &Choice| {
-            html! { <option value={id.clone()} selected={id == chosen}>{ self.store.text(name) }</option> }
-        };
-        html! {
-            for (heading, choices) in groups.iter().filter(|(_, choices)| !choices.is_empty()) {
-                if heading.is_empty() {
-                    { for choices.iter().map(option) }
-                } else {
-                    <optgroup label={self.store.word(heading)}>{ for choices.iter().map(option) }</optgroup>
-                }
-            }
-        }
     }
 }
 

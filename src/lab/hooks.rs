@@ -6,8 +6,8 @@ use crate::workers::Job;
 use consistory_lab::experiments::{Address, Subject, Work};
 use consistory_scene::Text;
 use consistory_session::SessionError;
-use std::cell::{Cell, RefCell};
-use std::rc::Rc;
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
 use yew::prelude::*;
 
 /// The number of earlier jobs whose results are kept, so that the user can open a run and come back.
@@ -18,40 +18,33 @@ thread_local! {
     static JOBS: RefCell<Vec<KnownJob>> = const { RefCell::new(Vec::new()) };
 }
 
-/// A job, and the number of components that show it.
+/// A job, and its viewer while any component shows it.
 struct KnownJob {
     job: Rc<Job>,
-    viewers: Rc<Cell<usize>>,
+    viewer: Weak<JobViewer>,
 }
 
-/// One component's use of a job. The job stops when its last viewer is dropped.
-struct JobViewer(KnownJob);
+/// The use of a job, which all components that show it share. The job stops when the last of them drops it.
+struct JobViewer(Rc<Job>);
 
 impl JobViewer {
-    /// Counts one more viewer of a job, makes the job the most recent, and forgets the oldest jobs.
-    fn new(job: &Rc<Job>) -> Self {
+    /// Returns the viewer of a job, makes the job the most recent, and forgets the oldest jobs.
+    fn of(job: &Rc<Job>) -> Rc<Self> {
         JOBS.with_borrow_mut(|jobs| {
-            let viewers = match jobs.iter().position(|known| known.job == *job) {
-                Some(index) => jobs.remove(index).viewers,
-                None => Rc::default(),
-            };
-            viewers.set(viewers.get() + 1);
+            let known = jobs.iter().position(|known| known.job == *job).map(|index| jobs.remove(index));
+            let viewer = known.and_then(|known| known.viewer.upgrade()).unwrap_or_else(|| Rc::new(Self(job.clone())));
             // A job that has no results is only worth keeping while it is shown.
-            jobs.retain(|known| known.job.schedule().added() > 0 || known.viewers.get() > 0);
+            jobs.retain(|known| known.job.schedule().added() > 0 || known.viewer.strong_count() > 0);
             jobs.drain(..jobs.len().saturating_sub(KEPT_MAX));
-            jobs.push(KnownJob { job: job.clone(), viewers: viewers.clone() });
-            Self(KnownJob { job: job.clone(), viewers })
+            jobs.push(KnownJob { job: job.clone(), viewer: Rc::downgrade(&viewer) });
+            viewer
         })
     }
 }
 
 impl Drop for JobViewer {
     fn drop(&mut self) {
-        let Self(KnownJob { job, viewers }) = self;
-        viewers.set(viewers.get() - 1);
-        if viewers.get() == 0 {
-            job.stop();
-        }
+        self.0.stop();
     }
 }
 
@@ -100,11 +93,8 @@ pub(super) fn use_job(store: &Store, address: &Address) -> Loaded<Job> {
     });
     use_effect_with(job.clone().and_then(Result::ok), |job| {
         let subscription = job.as_ref().map(|job| job.subscribe(move || update.force_update()));
-        let viewer = job.as_ref().map(JobViewer::new);
-        move || {
-            drop(subscription);
-            drop(viewer);
-        }
+        let viewer = job.as_ref().map(JobViewer::of);
+        move || drop((subscription, viewer))
     });
     job
 }

@@ -23,9 +23,9 @@ pub(crate) struct Region {
 /// The grid of nodes as shown on screen.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Grid {
-    nodes: u32,
+    pub(crate) nodes: u32,
     /// The number of nodes per row.
-    side: u32,
+    pub(crate) side: u32,
     /// The side length of the view, in pixels.
     pub(crate) length: f64,
     region: Region,
@@ -38,21 +38,6 @@ impl Grid {
         let side = u32::from(grid_width(nodes));
         let whole = Region { corner: Point::default(), width: extent(side) };
         Self { nodes: u32::from(nodes), side, length, region: region.unwrap_or(whole) }
-    }
-
-    /// Returns the number of nodes.
-    pub(crate) fn nodes(&self) -> usize {
-        self.nodes as usize
-    }
-
-    /// Returns the number of nodes per row.
-    pub(crate) fn nodes_per_row(&self) -> u32 {
-        self.side
-    }
-
-    /// Returns the centre of the view, in pixels.
-    pub(crate) fn centre(&self) -> Point {
-        Point { x: self.length / 2.0, y: self.length / 2.0 }
     }
 
     /// Returns whether the whole grid is visible.
@@ -81,7 +66,8 @@ impl Grid {
     /// Zooms by `factor` around `node` if it is visible, and otherwise around the centre.
     pub(crate) fn zoomed_at_node(&self, factor: f64, node: Option<ProcessId>) -> Option<Region> {
         let is_in_view = |at: &Point| [at.x, at.y].iter().all(|at| (0.0..self.length).contains(at));
-        self.zoomed(factor, node.map(|node| self.centre_of(node)).filter(is_in_view).unwrap_or_else(|| self.centre()))
+        let centre = Point { x: self.length / 2.0, y: self.length / 2.0 };
+        self.zoomed(factor, node.map(|node| self.centre_of(node)).filter(is_in_view).unwrap_or(centre))
     }
 
     /// Returns the bounds of the whole grid in pixels, which exceed the view when zoomed in.

@@ -122,28 +122,19 @@ pub(super) fn numbered_route(path: &FeaturedPath, grid: &Grid, scale: f64) -> Ht
 pub(super) fn selection_route(store: &Store, grid: &Grid) -> Html {
     let Some(id) = selected(store) else { return Html::default() };
     let path = store.read(|session| session.propagation_path(id));
-    let hops = path[path.len().saturating_sub(HOPS_MAX)..].iter().map(|(hop, _)| *hop);
+    let hops = path[path.len().saturating_sub(HOPS_MAX)..].iter().map(|(hop, _)| grid.centre_of(*hop));
+    let points: Vec<String> = hops.clone().map(|Point { x, y }| format!("{x:.1},{y:.1}")).collect();
     let Point { x, y } = grid.centre_of(id);
     let radius = (grid.cell() / 2.0).max(6.0) + 3.0;
     html! {
         <>
-            { line(hops.clone(), grid) }
-            { for hops.map(|hop| hop_marker(grid.centre_of(hop))) }
+            if points.len() > 1 {
+                <polyline class="crowd-thread" points={points.join(" ")} />
+            }
+            for hop in hops {
+                <circle class="crowd-station" cx={format!("{:.1}", hop.x)} cy={format!("{:.1}", hop.y)} r="3.5" />
+            }
             <circle class="crowd-selected" cx={format!("{x:.1}")} cy={format!("{y:.1}")} r={format!("{radius:.1}")} />
         </>
     }
-}
-
-fn line(nodes: impl Iterator<Item = ProcessId>, grid: &Grid) -> Html {
-    let points: Vec<String> =
-        nodes.map(|id| grid.centre_of(id)).map(|Point { x, y }| format!("{x:.1},{y:.1}")).collect();
-    html! {
-        if points.len() > 1 {
-            <polyline class="crowd-thread" points={points.join(" ")} />
-        }
-    }
-}
-
-fn hop_marker(Point { x, y }: Point) -> Html {
-    html! { <circle class="crowd-station" cx={format!("{x:.1}")} cy={format!("{y:.1}")} r="3.5" /> }
 }

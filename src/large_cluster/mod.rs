@@ -11,7 +11,7 @@ use crate::cluster::palette::Palette;
 use crate::cluster::{distance, pointer_position, rules_off};
 use crate::store::view::{SPEED_DEFAULT, SPEED_FOR_LONG_RUNS};
 use crate::store::{Store, ViewChange};
-use crate::ui::elements::{aria_bool, button};
+use crate::ui::elements::{button, toggle_button};
 use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
 use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
@@ -144,8 +144,8 @@ impl Viewport {
     /// Arrow keys move the selection, and plus and minus zoom.
     fn on_key(&self, store: &Store, event: &KeyboardEvent) {
         let Some(grid) = self.grid.get() else { return };
-        let row = i32::try_from(grid.nodes_per_row()).unwrap_or(1);
-        let last = i32::try_from(grid.nodes()).unwrap_or(1) - 1;
+        let row = i32::try_from(grid.side).unwrap_or(1);
+        let last = i32::try_from(grid.nodes).unwrap_or(1) - 1;
         let now = selected(store).map(|id| i32::from(id.0));
         let next = match event.key().as_str() {
             "ArrowRight" => now.map_or(0, |now| now + 1),
@@ -204,7 +204,7 @@ pub(crate) fn LargeClusterView() -> Html {
         move |selected| {
             if region.is_some()
                 && let (Some(id), Some(grid)) = (*selected, grid.get())
-                && id.index() < grid.nodes()
+                && u32::from(id.0) < grid.nodes
             {
                 region.set(grid.revealing(id));
             }
@@ -285,9 +285,7 @@ pub(crate) fn LargeClusterView() -> Html {
                     if is_zoomed {
                         { button(store, "button button-small", "crowd.all", show_all) }
                     }
-                    <button type="button" class="button button-small" aria-pressed={aria_bool(shows_flows)} onclick={switch}>
-                        { store.word("crowd.flows") }
-                    </button>
+                    { toggle_button("button button-small", store.word("crowd.flows"), shows_flows, switch) }
                 </div>
                 if shows_flows {
                     <p class="note">{ store.text(&layers::flows_caption(&scene.traffic)) }</p>

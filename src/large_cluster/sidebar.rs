@@ -5,7 +5,8 @@ use crate::cluster::mark;
 use crate::i18n::number;
 use crate::store::Store;
 use crate::ui::elements::tone_class;
-use crate::ui::form::{choices, input_value, label};
+use crate::ui::form::{input_value, labelled_choices};
+use crate::ui::hooks::state_setter;
 use consistory_scene::{LargeCluster, NodeGlyph, NodeStyle, Scene};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -37,17 +38,9 @@ pub(super) fn aspects(store: &Store, chosen: &UseStateHandle<usize>) -> Html {
     }
     let names = std::iter::once("crowd.look").chain(aspects.iter().map(|aspect| aspect.says));
     let list = names.enumerate().map(|(index, key)| (index.to_string(), store.word(key))).collect();
-    let onchange = {
-        let chosen = chosen.clone();
-        Callback::from(move |event: Event| chosen.set(input_value(&event).parse().unwrap_or(0)))
-    };
-    let id = "crowd-aspect";
-    html! {
-        <div class="crowd-find">
-            { label(store, "", id, "crowd.aspect") }
-            { choices(Some(id.to_owned()), None, list, &chosen.to_string(), onchange) }
-        </div>
-    }
+    let onchange = state_setter(chosen, |event| input_value(&event).parse().unwrap_or(0));
+    let field = labelled_choices(store, ["crowd-aspect", "crowd.aspect"], list, &chosen.to_string(), onchange);
+    html! { <div class="crowd-find">{ field }</div> }
 }
 
 /// The element id of the field that selects a node by name.

@@ -1,5 +1,15 @@
 //! Buttons that act on a node or a client. The calling component must watch the scene.
 
+use crate::store::{Dialog, Store};
+use crate::ui::byzantine::behaviour_buttons;
+use crate::ui::elements::{button, dialog_button, row};
+use crate::ui::form::{choices, input_value};
+use consistory_grading::Kind;
+use consistory_kernel::{DiskOutcome, Edit, ProcessId};
+use consistory_scene::{Status, Text, sort, text};
+use consistory_session::EditCommand;
+use yew::prelude::*;
+
 /// Returns the key of a status's name.
 pub(crate) fn status_word(status: Status) -> &'static str {
     match status {
@@ -9,16 +19,6 @@ pub(crate) fn status_word(status: Status) -> &'static str {
         Status::Absent => "kernel.status.absent",
     }
 }
-
-use crate::store::{Dialog, Store, ViewChange};
-use crate::ui::byzantine::behaviour_buttons;
-use crate::ui::elements::{button, row};
-use crate::ui::form::{choices, input_value};
-use consistory_grading::Kind;
-use consistory_kernel::{DiskOutcome, Edit, ProcessId};
-use consistory_scene::{Status, Text, sort, text};
-use consistory_session::EditCommand;
-use yew::prelude::*;
 
 /// Renders the button for an edit, if the page offers it.
 pub(crate) fn edit_button(store: &Store, title: &'static str, edit: EditCommand) -> Html {
@@ -30,11 +30,11 @@ pub(crate) fn process_actions(store: &Store, id: ProcessId) -> Html {
     let edit = |title, edit| edit_button(store, title, edit);
     let crash = || edit("action.crash", Edit::Crash(id, DiskOutcome::Kept).into());
     let crash_lose_disk = || edit("action.crash-lose-disk", Edit::Crash(id, DiskOutcome::Lost).into());
-    let status = store.read(|session| session.scene().status(id));
-    let is_open = store.read(|session| session.scene().is_open);
-    let leave = is_open.then(|| edit("action.leave", Edit::Leave(id).into()));
-    let mut buttons = match status {
-        Some(Status::Absent) => return row(vec![edit("action.join", Edit::Join(id).into())]),
+    let join = || edit("action.join", Edit::Join(id).into());
+    let leave = || edit("action.leave", Edit::Leave(id).into());
+    let scene = store.read(|session| session.scene());
+    let mut buttons = match scene.status(id) {
+        Some(Status::Absent) => return row(vec![join()]),
         Some(Status::Up) => vec![
             crash(),
             crash_lose_disk(),
@@ -43,18 +43,13 @@ pub(crate) fn process_actions(store: &Store, id: ProcessId) -> Html {
         ],
         Some(Status::Paused) => vec![edit("action.resume", Edit::Resume(id).into()), crash(), crash_lose_disk()],
         Some(Status::Crashed) => vec![edit("action.restart", Edit::Restart(id).into())],
+        None if scene.clients.iter().any(|client| client.id == id && client.is_absent) => return row(vec![join()]),
         None => {
-            let clients = store.read(|session| session.scene());
-            if clients.clients.iter().any(|client| client.id == id && client.is_absent) {
-                return row(vec![edit("action.join", Edit::Join(id).into())]);
-            }
-            let request = store.action(ViewChange::Open(Dialog::Request));
-            let leave = edit("action.leave", Edit::Leave(id).into());
-            let request = store.offers(&[Kind::Client]).then(|| button(store, "button", "action.request", request));
-            return row(request.into_iter().chain([leave]).collect());
+            let request = || dialog_button(store, "button", "action.request", Dialog::Request);
+            return row(store.offers(&[Kind::Client]).then(request).into_iter().chain([leave()]).collect());
         }
     };
-    buttons.extend(leave);
+    buttons.extend(scene.is_open.then(leave));
     html! { <>{ row(buttons) }{ behaviour_buttons(store, id) }</> }
 }
 

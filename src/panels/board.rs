@@ -5,7 +5,7 @@ use super::widgets::widget;
 use crate::i18n::count;
 use crate::store::Store;
 use crate::ui::elements::scroll_region;
-use consistory_scene::{Board, Cell, Strip, text};
+use consistory_scene::{Board, Strip, text};
 use yew::prelude::*;
 
 /// Renders the widgets, the table and a note that explains the table and counts the omitted rows and columns.
@@ -56,20 +56,16 @@ fn table(store: &Store, board: &Board) -> Html {
     }
 }
 
-/// Renders a cell, with its content as the tooltip.
-fn cell(store: &Store, cell: &Cell) -> Html {
-    let title = format!("{}: {}", cell.index, store.text(&cell.title));
-    html! { <span key={cell.index} class={cell_classes(cell)} {title}>{ cell.label.clone() }</span> }
-}
-
 fn cells(store: &Store, strip: &Strip) -> Html {
     html! {
         <div class="card-strip">
             if strip.hidden > 0 {
                 <span class="cells-hidden">{ format!("+{}", strip.hidden) }</span>
             }
-            for item in &strip.cells {
-                { cell(store, item) }
+            for cell in &strip.cells {
+                <span key={cell.index} class={cell_classes(cell)} title={format!("{}: {}", cell.index, store.text(&cell.title))}>
+                    { cell.label.clone() }
+                </span>
             }
             if strip.cells.is_empty() {
                 <span class="strip-empty">{ "–" }</span>

@@ -64,11 +64,6 @@ fn causes(store: &Store, inspection: &Inspection, selection: Selection) -> Html 
     }
 }
 
-fn why(store: &Store) -> Html {
-    let Some(answer) = store.answer() else { return Html::default() };
-    html! { <>{ subtitle(store, "inspector.why-so") }{ answer_html(store, &answer) }</> }
-}
-
 fn title_html(title: String) -> Html {
     html! { <h2 id="inspector-title" class="panel-title">{ title }</h2> }
 }
@@ -86,7 +81,9 @@ fn selected(store: &Store, selection: Selection) -> Html {
             if let Some(inspection) = &inspected {
                 { fields(store, &inspection.fields) }
                 <div class="actions" role="group" aria-label={store.word("inspector.actions")}>{ actions(store, selection) }</div>
-                { why(store) }
+                if let Some(answer) = store.answer() {
+                    { subtitle(store, "inspector.why-so") }{ answer_html(store, &answer) }
+                }
                 { causes(store, inspection, selection) }
             } else {
                 { empty(store, missing_key(selection)) }

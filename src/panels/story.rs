@@ -9,7 +9,7 @@ use crate::ui::elements::{empty, roving_row_button, text_button, with_terms};
 use crate::ui::form::switch_with;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::Time;
-use consistory_scene::{Arg, Text, text};
+use consistory_scene::{Arg, text};
 use consistory_session::narration::Step;
 use consistory_session::{Command, LiveRun, Topics, Walkthrough, WalkthroughLine};
 use web_sys::Element;
@@ -33,28 +33,6 @@ fn line_html(store: &Store, position: usize, line: &WalkthroughLine, is_last: bo
         <li key={position} class="story-line">
             { roving_row_button("line-button", go, None, is_last, content, store.action(Command::Seek { to: time })) }
         </li>
-    }
-}
-
-/// Renders a button that moves the cursor to the next line of narration.
-fn next_line_button(store: &Store, time: Time) -> Html {
-    let sentence = with_time(store, "story.next-at", time);
-    text_button("button button-small story-next", "next", sentence, store.action(Command::Seek { to: time }))
-}
-
-/// Renders the switch that pauses playback at each line.
-fn pause_switch(store: &Store) -> Html {
-    let on = store.settings().pauses_at_narration;
-    let toggle = store.callback(move |store, _: Event| store.update_settings(SettingChange::PausesAtNarration(!on)));
-    switch_with(store, None, "story.stops", on, toggle)
-}
-
-fn suggestion(store: &Store, hint: &Text) -> Html {
-    html! {
-        <div class="story-hint">
-            <h3 class="story-try">{ store.word("story.try") }</h3>
-            <p>{ with_terms(store, store.text(hint)) }</p>
-        </div>
     }
 }
 
@@ -104,6 +82,9 @@ pub(crate) fn Story() -> Html {
 
     let title = story.title.as_ref().map_or_else(|| store.word("story.untitled"), |title| store.text(title));
     let is_empty = story.summary.is_none() && story.hint.is_none() && story.lines.is_empty();
+    let pauses = store.settings().pauses_at_narration;
+    let toggle_pauses =
+        store.callback(move |store, _| store.update_settings(SettingChange::PausesAtNarration(!pauses)));
     html! {
         <section class="story" aria-labelledby="story-title" ref={node}>
             <h2 id="story-title" class="story-title">{ title }</h2>
@@ -111,13 +92,16 @@ pub(crate) fn Story() -> Html {
                 <p class="story-summary">{ with_terms(store, store.text(summary)) }</p>
             }
             if let Some(hint) = &story.hint {
-                { suggestion(store, hint) }
+                <div class="story-hint">
+                    <h3 class="story-try">{ store.word("story.try") }</h3>
+                    <p>{ with_terms(store, store.text(hint)) }</p>
+                </div>
             }
             if is_empty {
                 { empty(store, "story.empty") }
             }
             if story.is_narrated {
-                { pause_switch(store) }
+                { switch_with(store, None, "story.stops", pauses, toggle_pauses) }
             }
             if store.is_full_page() {
                 <div class="actions">{ caption_button(store, "button button-small") }</div>
@@ -132,8 +116,8 @@ pub(crate) fn Story() -> Html {
                     }
                 </ol>
             }
-            if let Some(next) = next {
-                { next_line_button(store, next) }
+            if let Some(to) = next {
+                { text_button("button button-small story-next", "next", with_time(store, "story.next-at", to), store.action(Command::Seek { to })) }
             }
         </section>
     }

@@ -98,7 +98,7 @@ pub(super) enum Event {
 pub(super) struct State {
     pub(super) address: Rc<Address>,
     /// The user's stored progress for this page. Its field `attempt` holds the draft of the program.
-    record: ChallengeRecord,
+    pub(super) record: ChallengeRecord,
     /// The editor's text.
     pub(super) source: String,
     /// The options of the next run. Outside a challenge, the test uses them too.
@@ -185,11 +185,6 @@ impl State {
         }
     }
 
-    /// Returns this page's record in the course's progress.
-    pub(super) fn record(&self) -> &ChallengeRecord {
-        &self.record
-    }
-
     pub(super) fn test_id(&self) -> Option<RequestId> {
         self.testing.map(|testing| testing.id)
     }
@@ -213,12 +208,8 @@ impl State {
         matches!(*self.address, Address::Shared { .. })
     }
 
-    pub(super) fn workload(&self) -> Workload {
-        self.options.workload()
-    }
-
     pub(super) fn file_name(&self) -> String {
-        format!("{}.js", self.challenge().map_or(self.workload().id(), |challenge| challenge.id))
+        format!("{}.js", self.challenge().map_or(self.options.workload().id(), |challenge| challenge.id))
     }
 
     /// Returns the program that the editor starts with if there is no draft.
@@ -226,7 +217,7 @@ impl State {
         match &*self.address {
             Address::Shared { source, .. } => source.clone(),
             Address::Challenge(challenge) => challenge.starter(language),
-            _ => self.workload().starter(language),
+            _ => self.options.workload().starter(language),
         }
     }
 

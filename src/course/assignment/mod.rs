@@ -12,7 +12,7 @@ pub(super) use rules::{has_rule, is_restricted, lesson_handout, withheld};
 
 use super::challenge::level_key;
 use super::layout::Page;
-use super::markup::{link, out_of, word_link};
+use super::markup::{banner, link, out_of, word_link};
 use super::{assign, progress, quiz, score};
 use crate::store::Store;
 use crate::ui::elements::button;
@@ -200,10 +200,7 @@ fn contents(
                 <span class="note">{ out_of(store, "course.assignment.completed", total - unfinished.len(), total) }</span>
             </div>
             if let Some((problem, retry)) = failure {
-                <div class="course-banner" role="alert">
-                    <span>{ store.problem_text(&problem) }</span>
-                    { button(store, "button button-small", "notice.retry", retry) }
-                </div>
+                { banner(Some("alert"), store.problem_text(&problem), button(store, "button button-small", "notice.retry", retry)) }
             }
             <ol class="course-items">{ for assignment.items.iter().enumerate().map(row) }</ol>
             { hand_in::section(store, assignment, results) }

@@ -69,7 +69,8 @@ pub(super) fn Actions(task: &Task) -> Html {
             let Some(attempt) = attempt else { return };
             task.record.update(|record| record.set_attempt(attempt));
             if let Some(actions) = checked {
-                task.record_check(attempt, task.challenge.score(&task.grader, attempt), *actions);
+                let score = task.challenge.score(&task.grader, attempt);
+                task.record.update(|record| record.check(attempt, score, *actions));
             }
         }
     });

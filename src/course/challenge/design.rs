@@ -74,7 +74,8 @@ pub(super) fn Design(task: &Task) -> Html {
         let attempt = settings(&choice);
         move |is_done| {
             if *is_done {
-                task.record_check(&attempt, Score::of_goals(earned, task.challenge.goals.len()), 0);
+                let score = Score::of_goals(earned, task.challenge.goals.len());
+                task.record.update(|record| record.check(&attempt, score, 0));
             }
         }
     });

@@ -16,7 +16,7 @@ use crate::store::view::Detail;
 use crate::ui::elements::text_button;
 use crate::ui::hooks::{Watch, use_store};
 use actions::Actions;
-use consistory_course::{Address, CHALLENGES, Challenge, ChallengeRecord, Level, Origin, Rule, Score, handout};
+use consistory_course::{Address, CHALLENGES, Challenge, ChallengeRecord, Level, Origin, Rule, handout};
 use consistory_grading::Grader;
 use consistory_kernel::{MS, Time};
 use consistory_session::{LiveRun, Topics};
@@ -185,10 +185,5 @@ impl Task {
     /// Returns the time at which the goals are checked.
     fn until(&self) -> Time {
         self.grader.criteria().until.unwrap_or(0)
-    }
-
-    /// Records the score of an attempt with this many actions.
-    fn record_check(&self, attempt: &str, score: Score, actions: usize) {
-        self.record.update(|record| record.check(attempt, score, actions));
     }
 }

@@ -74,7 +74,7 @@ pub(crate) fn Editor() -> Html {
     let source = html! {
         <section class="course-source" aria-label={store.word("course.editor")}>
             <div class="course-source-tabs">{ tab("course.editor.text", false) }{ tab("course.editor.preview", true) }</div>
-            { source(store, &draft, &checked, &field, &step) }
+            { source(store, &draft, &checked, &field, &follow_caret(&checked, &field, &step)) }
         </section>
     };
     let class = if *shows_preview { "course-editor course-previewing" } else { "course-editor" };
@@ -124,19 +124,12 @@ async fn check(store: &Store, text: Rc<str>, last: Checked) -> Checked {
     Checked { text, problems, revision: last.revision + u32::from(preview != last.preview), preview }
 }
 
-/// Renders the text field with its tools and its problems.
-fn source(
-    store: &Store,
-    draft: &DraftHandle,
-    checked: &Checked,
-    field: &NodeRef,
-    step: &UseStateHandle<usize>,
-) -> Html {
+/// Renders the text field with its tools and its problems. `follow` is called when the caret may have moved.
+fn source(store: &Store, draft: &DraftHandle, checked: &Checked, field: &NodeRef, follow: &Callback<()>) -> Html {
     let picker = Picker::for_document(store, {
         let draft = draft.clone();
         move |text| draft.update(|draft| draft.replace(&text))
     });
-    let follow = follow_caret(checked, field, step);
     let oninput = Callback::from({
         let (edit, follow) = (draft.on_input(), follow.clone());
         move |event: InputEvent| {

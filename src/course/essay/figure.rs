@@ -155,7 +155,9 @@ pub(super) fn LiveFigure(props: &FigureProps) -> Html {
     let is_changed = player.phase == Phase::Free;
     use_effect_with((is_changed, store.clone()), |(is_changed, store)| {
         if *is_changed {
-            speed_up(store);
+            // When the reader causes a fault, the nodes react only after a timeout. At a low speed, the reader would
+            // wait a long time for that reaction.
+            store.update_view(ViewChange::Speed(store.read_view(|view| view.speed).max(SPEED_FOR_LONG_RUNS)));
         }
     });
     use_playback_after_healing(store, is_changed);
@@ -215,12 +217,6 @@ fn use_scrolling_into_view(store: &Store, stage: &NodeRef, is_wanted: bool) {
             scroll_down_to(&stage, behavior);
         }
     });
-}
-
-/// Raises the playback speed. When the reader causes a fault, the nodes react only after a timeout. At a low speed, the
-/// reader would wait a long time for that reaction.
-fn speed_up(store: &Store) {
-    store.update_view(ViewChange::Speed(store.read_view(|view| view.speed).max(SPEED_FOR_LONG_RUNS)));
 }
 
 /// Starts playback when the reader heals the network, because healing has no visible effect while the run is paused.

@@ -83,7 +83,6 @@ pub(super) fn Section(props: &SectionProps) -> Html {
     let second_store = use_figure_store(page_store, step, is_live && Part::in_second_figure(step).is_some());
     let column = if page_store.read_view(|view| view.layout) == Layout::Phone { Column::Narrow } else { Column::Wide };
     let viewport = use_viewport(props, column, is_live);
-    let sequence = use_sequence(props, column, is_live);
 
     let prompt = use_node_ref();
     let (question, on_skip) = use_question(props, &prompt, is_visible == Some(true));
@@ -97,6 +96,7 @@ pub(super) fn Section(props: &SectionProps) -> Html {
     };
     let first_context = store_or(&first_store, page_store);
     let second_context = store_or(&second_store, &first_context);
+    let sequence = use_sequence(&second_context, props, column, is_live);
     html! {
         <section ref={node} class="essay-step">
             <h2 tabindex="-1">{ &step.title }</h2>
@@ -109,8 +109,8 @@ pub(super) fn Section(props: &SectionProps) -> Html {
             </ContextProvider<Store>>
             <ContextProvider<Store> context={second_context.clone()}>
                 { Part::in_second_figure(step).map(|part| figure(part, &second_store)) }
-                if step.staging.has_sequence {
-                    { figure::sequence(&second_context, &sequence.draw(&second_context), is_question_open) }
+                if let Some(sequence) = &sequence {
+                    { figure::sequence(&second_context, sequence, is_question_open) }
                 }
                 if let Some(question) = &step.question {
                     <div class={classes!("essay-conclusion", is_question_open.then_some("essay-blurred"))}>{ prose(&question.conclusion) }</div>
@@ -217,37 +217,25 @@ fn use_viewport(props: &SectionProps, column: Column, is_live: bool) -> Viewport
     viewport.get().copied().unwrap_or(column.viewport())
 }
 
-/// A step's sequence diagram, or the size to reserve for it until it has been computed.
-struct SequenceSlot {
-    /// The diagram, once its section has been live.
-    sequence: Rc<OnceCell<Option<Sequence>>>,
-    is_live: bool,
-    width: f64,
-    reserved_height: f64,
-}
-
-impl SequenceSlot {
-    /// Draws the diagram while the section is live. Otherwise returns an empty picture of the same size.
-    /// `store` translates the diagram's texts. While the section is live, `store` must hold the step's run.
-    fn draw(&self, store: &Store) -> Schematic {
-        match self.sequence.get().and_then(Option::as_ref) {
-            Some(sequence) if self.is_live => sequence.draw(self.width, &|text| store.text(text)),
-            Some(sequence) => Schematic::new(self.width, sequence.height()),
-            None => Schematic::new(self.width, self.reserved_height),
-        }
-    }
-}
-
-/// Returns a step's sequence diagram. It is computed when the section first becomes live.
+/// Draws a step's sequence diagram while the section is live. Otherwise returns an empty picture of the same size. The
+/// diagram is computed when the section first becomes live.
+///
+/// `store` translates the diagram's texts. While the section is live, `store` must hold the step's run.
 #[hook]
-fn use_sequence(props: &SectionProps, column: Column, is_live: bool) -> SequenceSlot {
+fn use_sequence(store: &Store, props: &SectionProps, column: Column, is_live: bool) -> Option<Schematic> {
     let known_height = use_context::<KnownSizes>().and_then(|sizes| *sizes.sequence_heights.get(props.index)?);
-    let sequence = use_memo((), |()| OnceCell::new());
-    if is_live && props.step().staging.has_sequence {
-        sequence.get_or_init(|| props.step().sequence());
+    let computed = use_memo((), |()| OnceCell::new());
+    let step = props.step();
+    if !step.staging.has_sequence {
+        return None;
     }
-    let reserved_height = known_height.unwrap_or(Sequence::HEIGHT_MAX);
-    SequenceSlot { sequence, is_live, width: column.viewport().width, reserved_height }
+    let sequence = if is_live { Some(computed.get_or_init(|| step.sequence())) } else { computed.get() };
+    let width = column.viewport().width;
+    Some(match sequence.and_then(Option::as_ref) {
+        Some(sequence) if is_live => sequence.draw(width, &|text| store.text(text)),
+        Some(sequence) => Schematic::new(width, sequence.height()),
+        None => Schematic::new(width, known_height.unwrap_or(Sequence::HEIGHT_MAX)),
+    })
 }
 
 #[derive(PartialEq, Properties)]

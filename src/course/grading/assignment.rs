@@ -8,7 +8,6 @@ use crate::drafts::{join_fields, split_fields};
 use crate::store::Store;
 use crate::ui::draft::DraftHandle;
 use crate::ui::form::{choices, input_value, label};
-use crate::ui::hooks::{Watch, use_store};
 use consistory_course::{Address, CHALLENGES, Challenge, Document, Origin};
 use consistory_grading::{Criteria, Grader, RunSource, unwrapped};
 use consistory_scene::{Arg, Text, text};
@@ -173,7 +172,7 @@ pub(super) fn assignment_form(store: &Store, draft: &DraftHandle) -> Html {
     };
     html! {
         <>
-            <ChallengeList chosen={assignment.choice.clone()} on_choice={change(|assignment, value| assignment.choice = value)} />
+            { challenge_list(store, &assignment.choice, &change(|assignment, value| assignment.choice = value)) }
             if assignment.choice == OWN {
                 { picker.drop_zone("course-own", own_fields) }
             }
@@ -206,15 +205,7 @@ fn item_list(store: &Store, form: &Assignment, on_item: &Callback<String>) -> Op
     })
 }
 
-#[derive(PartialEq, Properties)]
-struct ListProps {
-    chosen: String,
-    on_choice: Callback<String>,
-}
-
-#[component]
-fn ChallengeList(ListProps { chosen, on_choice }: &ListProps) -> Html {
-    let store = &use_store(Watch::SETTINGS);
+fn challenge_list(store: &Store, chosen: &str, on_choice: &Callback<String>) -> Html {
     let titles = CHALLENGES.iter().map(|entry| (entry.id.to_owned(), entry.title(store.language())));
     let first =
         [("", "course.grading.pick"), (OWN, "course.grading.own")].map(|(id, key)| (id.to_owned(), store.word(key)));

@@ -146,22 +146,16 @@ async fn grade(
     let mut upload = upload.map_err(|error| SessionError::new(error.text()))?;
     let submissions = std::mem::take(&mut upload.submissions);
     let proceed = |done| report(Status::Running { done, total: submissions.len() });
-    if let Some((whole, only)) = assignment.linked()
-        && submissions.iter().any(|submission| !submission.assignment_links().is_empty())
-    {
-        let Some(results) = hand_ins::grade(store, &whole, only, input.choices.claims, &submissions, &proceed).await?
-        else {
-            return Ok(None);
-        };
-        let wrong_answers = Some(common_wrong_answers(&results));
-        let mut rows: Vec<Row> = results.into_iter().map(|hand_in| hand_in.row).collect();
-        let grader = Grader::new(Criteria::default())?;
-        grader.finish(&mut rows);
-        return Ok(Some(Graded { name: input.name, upload, grader, rows, wrong_answers }));
-    }
-    let grader =
-        if options.has_programs { Grader::new(Criteria::default())? } else { assignment.grader(store).await? };
-    let rows = if options.has_programs {
+    let has_hand_ins = || submissions.iter().any(|submission| !submission.assignment_links().is_empty());
+    let handed_in = assignment.linked().filter(|_| has_hand_ins());
+    let has_runs = handed_in.is_none() && !options.has_programs;
+    let grader = if has_runs { assignment.grader(store).await? } else { Grader::new(Criteria::default())? };
+    let mut wrong_answers = None;
+    let rows = if let Some((whole, only)) = handed_in {
+        let results = hand_ins::grade(store, &whole, only, input.choices.claims, &submissions, &proceed).await?;
+        wrong_answers = results.as_deref().map(common_wrong_answers);
+        results.map(|results| results.into_iter().map(|hand_in| hand_in.row).collect())
+    } else if options.has_programs {
         let grade_programs = (store.loader().program_grader)().await.ok_or_else(download_failed)?;
         grade_programs(&challenges, &submissions, &proceed).await?
     } else {
@@ -169,7 +163,7 @@ async fn grade(
     };
     let Some(mut rows) = rows else { return Ok(None) };
     grader.finish(&mut rows);
-    Ok(Some(Graded { name: input.name, upload, grader, rows, wrong_answers: None }))
+    Ok(Some(Graded { name: input.name, upload, grader, rows, wrong_answers }))
 }
 
 /// Returns a row for each submission. Between tasks, `proceed` is called with the number of submissions graded so far;

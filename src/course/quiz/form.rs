@@ -45,6 +45,8 @@ pub(super) fn QuizForm(QuizProps { quiz }: &QuizProps) -> Html {
             move_to(store, Address::Quiz(instance), true);
         }
     });
+    let lengths = (1..=Quiz::COUNT_MAX).map(|length| (length.to_string(), length.to_string())).collect();
+    let on_length = state_setter(&length, |event| input_value(&event).parse().ok());
     let oninput = state_setter(&seed, |event: InputEvent| input_value(&event));
     let onkeydown = start.filter_reform(move |event: KeyboardEvent| {
         (is_ready && event.key() == "Enter" && !event.is_composing()).then_some(())
@@ -55,7 +57,8 @@ pub(super) fn QuizForm(QuizProps { quiz }: &QuizProps) -> Html {
                 <p class="course-lead">{ store.text(&summary(&plan)) }</p>
             } else {
                 <p class="course-lead">{ store.word("course.quiz.make-says") }</p>
-                { options(store, &topics, &length, plan.len()) }
+                { topic_choices(store, &topics) }
+                { choice_field(store, ["course-count", "course.quiz.count"], lengths, &plan.len().to_string(), on_length) }
             }
             <div class="copy">
                 { label(store, "copy-label", "course-seed", "course.quiz.seed") }
@@ -94,22 +97,6 @@ pub(in crate::course) fn summary(plan: &[Topic]) -> Text {
     let topics = Topic::with_games().filter(|topic| plan.contains(topic)).map(Topic::title);
     let topics = list(topics).unwrap_or_else(|| Text::plain(""));
     text!("course.quiz.summary", count = count(plan.len()), topics)
-}
-
-fn options(
-    store: &Store,
-    topics: &UseStateHandle<Vec<Topic>>,
-    length: &UseStateHandle<Option<usize>>,
-    planned: usize,
-) -> Html {
-    let lengths = (1..=Quiz::COUNT_MAX).map(|length| (length.to_string(), length.to_string())).collect();
-    let onchange = state_setter(length, |event| input_value(&event).parse().ok());
-    html! {
-        <>
-            { topic_choices(store, topics) }
-            { choice_field(store, ["course-count", "course.quiz.count"], lengths, &planned.to_string(), onchange) }
-        </>
-    }
 }
 
 /// Renders a checkbox for each kind of exercise. The checkboxes for games are collapsed unless a game is chosen.

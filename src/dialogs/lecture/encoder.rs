@@ -49,7 +49,7 @@ impl GifEncoder {
 
     /// Returns the file's bytes.
     pub(super) fn finish(self) -> Result<Vec<u8>, EncodingError> {
-        let mut encoder = Encoder::new(Vec::new(), self.width, self.height, self.palette.as_bytes())?;
+        let mut encoder = Encoder::new(Vec::new(), self.width, self.height, self.palette.colours.as_flattened())?;
         encoder.set_repeat(Repeat::Infinite)?;
         self.frames.iter().try_for_each(|frame| encoder.write_lzw_pre_encoded_frame(frame))?;
         encoder.into_inner()
@@ -156,11 +156,6 @@ impl Palette {
         let index = is_added.then(|| self.add(colour)).flatten().unwrap_or(index);
         self.indices.insert(colour, index);
         index
-    }
-
-    /// Returns the colours by index, as consecutive bytes.
-    fn as_bytes(&self) -> &[u8] {
-        self.colours.as_flattened()
     }
 
     /// Appends a colour and returns its index, or `None` if the palette is full.

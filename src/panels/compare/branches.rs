@@ -6,7 +6,7 @@ use crate::panels::feed::event_button;
 use crate::panels::history::verdicts::{join_names, use_verdicts};
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::{empty, scrolling_table, subtitle};
-use crate::ui::form::{Choice, choices, input_value};
+use crate::ui::form::{choices, input_value};
 use crate::ui::hooks::{Watch, state_setter, use_store};
 use consistory_scene::{Arg, BranchLine, FeedLine, Text, text};
 use consistory_session::analysis::verdicts::Verdicts;
@@ -123,26 +123,6 @@ fn divergence(store: &Store, comparison: &BranchDiff) -> Html {
     }
 }
 
-fn branch_selector(
-    store: &Store,
-    chosen: &UseStateHandle<(u32, [u32; 2])>,
-    branches: &[BranchLine],
-    sides: [u32; 2],
-    (index, title): (usize, &'static str),
-) -> Html {
-    let run = store.run_id();
-    let onchange = state_setter(chosen, move |event| {
-        let mut changed = sides;
-        changed[index] = input_value(&event).parse().unwrap_or(sides[index]);
-        (run, changed)
-    });
-    let choice = |branch: &BranchLine| -> Choice {
-        let label = format!("{}. {}", i64::from(branch.id) + 1, store.text(&branch.label));
-        (branch.id.to_string(), label)
-    };
-    choices(None, Some(store.word(title)), branches.iter().map(choice).collect(), &sides[index].to_string(), onchange)
-}
-
 /// Compares two branches that the user chooses.
 #[component]
 pub(super) fn Branches() -> Html {
@@ -169,13 +149,23 @@ pub(super) fn Branches() -> Html {
     let BranchDiff { one, other, .. } = &comparison;
     let columns = [0, 1].map(|side| column(store, [one, other][side], &histories[side], verdicts[side].as_deref()));
     let headings = || sides.map(|branch| branch_name(store, branch));
+    let choice = |branch: &BranchLine| {
+        (branch.id.to_string(), format!("{}. {}", i64::from(branch.id) + 1, store.text(&branch.label)))
+    };
+    let run = store.run_id();
+    let selector = |side: usize, title| {
+        let onchange = state_setter(&chosen, move |event| {
+            let mut changed = sides;
+            changed[side] = input_value(&event).parse().unwrap_or(sides[side]);
+            (run, changed)
+        });
+        let list = branches.iter().map(choice).collect();
+        choices(None, Some(store.word(title)), list, &sides[side].to_string(), onchange)
+    };
     let until = text!("compare.until", time = Arg::Time(one.end.moment.time));
     html! {
         <>
-            <div class="compare-sides">
-                { branch_selector(store, &chosen, &branches, sides, (0, "compare.one")) }
-                { branch_selector(store, &chosen, &branches, sides, (1, "compare.other")) }
-            </div>
+            <div class="compare-sides">{ selector(0, "compare.one") }{ selector(1, "compare.other") }</div>
             { subtitle(store, "compare.parting") }
             { divergence(store, &comparison) }
             { subtitle(store, "compare.figures") }

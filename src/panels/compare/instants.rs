@@ -9,15 +9,6 @@ use consistory_session::Topics;
 use consistory_session::views::diff::{Instant, diff};
 use yew::prelude::*;
 
-/// Renders the button that pins the current instant.
-fn pin_button(store: &Store) -> Html {
-    let onclick = store.callback(move |store, _: MouseEvent| {
-        let here = store.read(|session| session.here());
-        store.update_view(ViewChange::Pin(Some(here)));
-    });
-    button(store, "button button-small", "compare.pin", onclick)
-}
-
 /// Describes the pinned instant, and names its branch if that is not `branch`.
 fn describe_pin(store: &Store, pinned: Instant, branch: u32) -> String {
     let key = if pinned.branch == branch { "compare.pinned-at" } else { "compare.pinned-on" };
@@ -33,11 +24,14 @@ pub(super) fn Instants() -> Html {
     // The past of a run never changes.
     let pinned =
         use_memo((store.run_id(), pinned_at), |(_, at)| at.and_then(|at| store.read(|session| session.states(at))));
+    let on_pin =
+        store.callback(|store, _| store.update_view(ViewChange::Pin(Some(store.read(|session| session.here())))));
+    let pin = button(store, "button button-small", "compare.pin", on_pin);
     let Some(at) = pinned_at else {
         return html! {
             <>
                 { empty(store, "compare.unpinned") }
-                <div class="actions">{ pin_button(store) }</div>
+                <div class="actions">{ pin }</div>
             </>
         };
     };
@@ -55,7 +49,7 @@ pub(super) fn Instants() -> Html {
     html! {
         <>
             <p class="note">{ describe_pin(store, at, here.branch) }</p>
-            <div class="actions">{ pin_button(store) }{ unpin }</div>
+            <div class="actions">{ pin }{ unpin }</div>
             { content }
         </>
     }

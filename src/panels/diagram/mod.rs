@@ -8,8 +8,8 @@ use crate::cluster::palette::Palette;
 use crate::i18n::{count, milliseconds};
 use crate::store::listeners::Subscription;
 use crate::store::{Dialog, Store, ViewChange};
-use crate::ui::elements::{aria_bool, button, row, symbol_button};
-use crate::ui::hooks::{Watch, use_size, use_store};
+use crate::ui::elements::{aria_bool, dialog_button, symbol_button, toggle_button};
+use crate::ui::hooks::{Watch, state_setter, state_updater, use_size, use_store};
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_scene::layout::Point;
 use consistory_scene::text;
@@ -108,23 +108,14 @@ fn controls(
     is_large: bool,
 ) -> Html {
     let filter = **filter_state;
-    let switch = |title: &'static str, field: fn(&mut Filter) -> &mut bool| {
-        let (state, mut changed) = (filter_state.setter(), filter);
+    let switch = |title, field: fn(&mut Filter) -> &mut bool| {
+        let mut changed = filter;
         let on = *field(&mut changed);
         *field(&mut changed) = !on;
-        let onclick = Callback::from(move |_: MouseEvent| state.set(changed));
-        html! {
-            <button key={title} type="button" class="button button-small" aria-pressed={aria_bool(on)} {onclick}>
-                { store.word(title) }
-            </button>
-        }
+        toggle_button("button button-small", store.word(title), on, state_setter(filter_state, move |_| changed))
     };
-    let axis = **axis_state;
-    let toggle_axis = {
-        let state = axis_state.setter();
-        let next = if axis == Axis::Order { Axis::Time } else { Axis::Order };
-        Callback::from(move |_: MouseEvent| state.set(next))
-    };
+    let is_true_time = **axis_state == Axis::Time;
+    let toggle_axis = state_setter(axis_state, move |_| if is_true_time { Axis::Order } else { Axis::Time });
     let zoom = |amount: f64| {
         let chart = chart.clone();
         store.callback(move |store, _: MouseEvent| {
@@ -136,32 +127,26 @@ fn controls(
     let symbol = |title, symbol: &'static str, onclick| {
         symbol_button(store, "button button-small", title, None, html! { { symbol } }, onclick)
     };
-    let mut buttons = vec![
-        html! {
-            <button key="axis" type="button" class="button button-small" aria-pressed={aria_bool(axis == Axis::Time)} onclick={toggle_axis}>
-                { store.word("diagram.true-time") }
-            </button>
-        },
-        switch("diagram.local", |filter| &mut filter.local),
-        switch("diagram.messages", |filter| &mut filter.messages),
-        switch("diagram.clients", |filter| &mut filter.clients),
-        symbol("diagram.nearer", "+", zoom(1.5)),
-        symbol("diagram.farther", "−", zoom(1.0 / 1.5)),
-    ];
-    if !is_large {
-        let enlarge = store.action(ViewChange::Open(Dialog::Diagram));
-        buttons.push(button(store, "button button-small", "diagram.enlarge", enlarge));
+    html! {
+        <div class="actions diagram-controls">
+            { toggle_button("button button-small", store.word("diagram.true-time"), is_true_time, toggle_axis) }
+            { switch("diagram.local", |filter| &mut filter.local) }
+            { switch("diagram.messages", |filter| &mut filter.messages) }
+            { switch("diagram.clients", |filter| &mut filter.clients) }
+            { symbol("diagram.nearer", "+", zoom(1.5)) }
+            { symbol("diagram.farther", "−", zoom(1.0 / 1.5)) }
+            if !is_large {
+                { dialog_button(store, "button button-small", "diagram.enlarge", Dialog::Diagram) }
+            }
+        </div>
     }
-    html! { <div class="actions diagram-controls">{ row(buttons) }</div> }
 }
 
 /// Renders a toggle for each process's column.
 fn columns(store: &Store, filter_state: &UseStateHandle<Filter>) -> Html {
     let filter = **filter_state;
     let toggle = |id: ProcessId| {
-        let (state, mut changed) = (filter_state.setter(), filter);
-        changed.hidden ^= 1 << id.0;
-        let onclick = Callback::from(move |_: MouseEvent| state.set(changed));
+        let onclick = state_updater(filter_state, move |filter, _: MouseEvent| filter.hidden ^= 1 << id.0);
         html! {
             <button key={id.0} type="button" class="button button-small" aria-pressed={aria_bool(filter.has(id))} {onclick}>
                 { store.process_name(id) }
@@ -307,7 +292,7 @@ fn use_painting(store: &Store, chart: &Rc<Chart>, canvas: &NodeRef, filter: Filt
         move |(_, canvas)| {
             let Some(probe) = canvas.cast::<HtmlElement>() else { return };
             if let Some(painter) = &mut *chart.painter.borrow_mut() {
-                painter.set_palette(Palette::read(&window(), &probe));
+                painter.palette = Palette::read(&window(), &probe);
             }
         }
     });

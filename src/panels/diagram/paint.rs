@@ -14,7 +14,7 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 pub(super) struct Painter {
     canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
-    palette: Palette,
+    pub(super) palette: Palette,
     dash: JsValue,
     no_dash: JsValue,
     /// The pen of the path that is not painted yet.
@@ -27,10 +27,6 @@ impl Painter {
         let dash = js_sys::Array::of2(&Pen::DASHES[0].into(), &Pen::DASHES[1].into()).into();
         let no_dash = js_sys::Array::new().into();
         Some(Self { canvas, context, palette: Palette::default(), dash, no_dash, pen: None })
-    }
-
-    pub(super) fn set_palette(&mut self, palette: Palette) {
-        self.palette = palette;
     }
 
     pub(super) fn paint(&mut self, plot: &Plot, overlay: &Overlay<'_>, pixel_ratio: f64) {

@@ -56,12 +56,6 @@ struct ParsedFile {
     is_checked: bool,
 }
 
-impl PartialEq for ParsedFile {
-    fn eq(&self, other: &Self) -> bool {
-        std::ptr::eq(self, other)
-    }
-}
-
 #[derive(Clone)]
 pub(super) struct Import {
     imported: UseStateHandle<Option<Rc<ParsedFile>>>,
@@ -75,7 +69,7 @@ pub(super) struct Import {
 #[hook]
 pub(super) fn use_import() -> Import {
     use_memo((), |()| i18n::register(Language::English, i18n::HISTORY_FILES));
-    let imported = use_state_eq(|| IMPORTED.with_borrow(Clone::clone));
+    let imported = use_state(|| IMPORTED.with_borrow(Clone::clone));
     let import = Import { imported, first: use_state_eq(|| None), chosen: use_state_eq(|| None) };
     use_effect_with((), {
         let import = import.clone();
@@ -315,7 +309,7 @@ impl Import {
         GENERATION.set(generation);
         let this = self.clone();
         spawn_local(async move {
-            let Some(read) = read(&input_file, || GENERATION.get() == generation).await else { return };
+            let Some(read) = read(&input_file, || GENERATION.get() == generation).await.transpose() else { return };
             let read = read.map(Rc::new);
             let can_be_judged = read.as_ref().is_ok_and(|read| read.can_be_judged && !read.seen.operations.is_empty());
             let imported = this.store_result(Some(ParsedFile { input_file, read, verdicts: None, is_checked: false }));
@@ -347,7 +341,7 @@ impl Import {
                 imported = show(verdicts, false).unwrap_or(imported);
             }
             TimeoutFuture::new(0).await;
-            if IMPORTED.with_borrow(|now| now.as_ref() != Some(&imported)) {
+            if IMPORTED.with_borrow(|now| now.as_ref().is_none_or(|now| !Rc::ptr_eq(now, &imported))) {
                 return;
             }
         }
@@ -363,22 +357,17 @@ impl Import {
 }
 
 /// Parses a file in chunks, yielding to the browser in between. Returns `None` as soon as `is_current` returns `false`.
-async fn read(input_file: &InputFile, is_current: impl Fn() -> bool) -> Option<Result<ImportedHistory, SessionError>> {
+async fn read(input_file: &InputFile, is_current: impl Fn() -> bool) -> Result<Option<ImportedHistory>, SessionError> {
     TimeoutFuture::new(0).await;
     let InputFile { name, bytes, subject, initial, has_final_reads } = input_file;
-    let mut reader = match HistoryReader::new(bytes.to_vec(), name, subject, initial) {
-        Ok(reader) => reader.with_final_reads(*has_final_reads),
-        Err(problem) => return Some(Err(problem)),
-    };
+    let mut reader = HistoryReader::new(bytes.to_vec(), name, subject, initial)?.with_final_reads(*has_final_reads);
     loop {
         TimeoutFuture::new(0).await;
         if !is_current() {
-            return None;
+            return Ok(None);
         }
-        match reader.read_batch() {
-            Ok(true) => {}
-            Ok(false) => return Some(reader.finish()),
-            Err(problem) => return Some(Err(problem)),
+        if !reader.read_batch()? {
+            return reader.finish().map(Some);
         }
     }
 }

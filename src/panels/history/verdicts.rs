@@ -1,5 +1,16 @@
 //! The verdict for each consistency model, strongest first. Clicking one marks its operations in the figure.
 
+use crate::store::Store;
+use consistory_scene::Text;
+use consistory_session::analysis::figure;
+use consistory_session::analysis::verdicts::{ModelVerdict, Verdicts, check_history};
+use consistory_session::views::history::ClientHistory;
+use gloo::timers::callback::Timeout;
+use std::cell::Cell;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
 /// A client history and the checker's verdicts on it.
 #[derive(Clone, PartialEq)]
 pub(crate) struct CheckedHistory {
@@ -48,17 +59,6 @@ pub(crate) fn join_names(store: &Store, names: &[Text]) -> String {
     let names: Vec<String> = names.iter().map(|name| store.text(name)).collect();
     names.join(&store.word("verdict.and"))
 }
-
-use crate::store::Store;
-use consistory_scene::Text;
-use consistory_session::analysis::figure;
-use consistory_session::analysis::verdicts::{ModelVerdict, Verdicts, check_history};
-use consistory_session::views::history::ClientHistory;
-use gloo::timers::callback::Timeout;
-use std::cell::Cell;
-use std::rc::Rc;
-use web_sys::Element;
-use yew::prelude::*;
 
 /// Returns an attribute of the clicked element, or of the nearest one around it that has it.
 pub(super) fn clicked(event: &MouseEvent, attribute: &str) -> Option<String> {

@@ -29,7 +29,7 @@ pub fn systems_of(protocol: &str, language: Language) -> impl Iterator<Item = &'
 
 /// Returns a small picture of a protocol's diagram, as an `<svg>` element for use inside HTML.
 ///
-/// It serves every language and theme: it has no translated text, and its colours are the page's custom properties.
+/// It serves every theme, because its colours are the page's custom properties.
 pub fn thumbnail_of(protocol: &str, language: Language) -> Option<&'static str> {
     let (_, picture) = THUMBNAILS.iter().find(|(name, _)| name.split_once('.') == Some((protocol, language.tag())))?;
     Some(picture)

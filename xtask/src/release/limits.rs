@@ -11,9 +11,11 @@ use crate::release::{PROTOCOL_PREFIX, TOOLS};
 
 const FIRST_LOAD_BYTES_MAX: usize = 620_000;
 /// The limit for the tools, which every visitor downloads after the first load.
-const TOOLS_BYTES_MAX: usize = 340_000;
-/// The limit for the menus and the usual panels, which follow the tools. It includes the tools.
-const PANELS_BYTES_MAX: usize = 539_000;
+const TOOLS_BYTES_MAX: usize = 263_000;
+/// The limit for the glossary and the words and styles of later chunks, which follow the tools. It includes the tools.
+const TEXTS_BYTES_MAX: usize = 351_000;
+/// The limit for the menus and the usual panels, which follow the texts. It includes the tools, but not the texts.
+const PANELS_BYTES_MAX: usize = 466_000;
 /// The limit for opening a protocol, shared files included.
 const PROTOCOL_BYTES_MAX: usize = 220_000;
 /// The limit for opening the protocol `isolation`, which executes SQL on typed tables with indexes.
@@ -37,6 +39,7 @@ pub(super) fn check(first: &FirstLoad, LazyLoads(lazy): &LazyLoads) -> Result<()
 pub(super) fn check_lazy(split_point: &str, bytes: usize) -> Result<()> {
     match split_point {
         TOOLS => check_one(split_point, bytes, TOOLS_BYTES_MAX),
+        "texts" => check_one(split_point, bytes, TEXTS_BYTES_MAX),
         "panels" => check_one(split_point, bytes, PANELS_BYTES_MAX),
         "protocol_isolation" => check_one(split_point, bytes, ISOLATION_BYTES_MAX),
         _ if split_point.starts_with(PROTOCOL_PREFIX) => check_one(split_point, bytes, PROTOCOL_BYTES_MAX),

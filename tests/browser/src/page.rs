@@ -109,6 +109,7 @@ impl<'browser> Page<'browser> {
     pub fn paste(&self, text: &str) {
         let script = "const field = document.getElementById('open-text');
             if (field) field.value = arguments[0];
+            field?.dispatchEvent(new InputEvent('input', { bubbles: true }));
             return Boolean(field);";
         self.browser.wait_until("the field for a link or a scenario", || {
             (self.browser.execute(script, &[json!(text)]) == json!(true)).then_some(())
@@ -121,8 +122,9 @@ impl<'browser> Page<'browser> {
         self.paste(text);
         self.browser.click("button", "Open");
         self.browser.wait_until("the pasted scenario to open", || {
+            let is_closed = self.browser.execute("return !document.getElementById('open-text')", &[]) == json!(true);
             // A run that is too large has no link.
-            self.attribute("data-link").filter(|link| link.starts_with("#/s/") || link.is_empty())
+            self.attribute("data-link").filter(|link| is_closed && (link.starts_with("#/s/") || link.is_empty()))
         });
     }
 

@@ -1,5 +1,7 @@
 //! Checks the translations: every key is defined once, in both languages and with the same placeholders; every key is
-//! used; every used key is defined; and Chinese texts follow the glossary.
+//! used; and every used key is defined.
+
+mod chinese;
 
 use consistory_kernel::{Choice, ParameterKind};
 use consistory_protocol_api::{AnyParameter, AnySpec};
@@ -40,32 +42,6 @@ const SESSION: &str = "simulator/session/src";
 
 /// The key suffixes that every scenario defines.
 const SCENARIO_SUFFIXES: [&str; 3] = ["title", "summary", "hint"];
-
-/// The Chinese glossary: each term to avoid, and its replacement.
-const GLOSSARY: [(&str, &str); 22] = [
-    (" ms", "毫秒"),
-    ("个服务器", "台服务器"),
-    ("变异", "禁用一条规则"),
-    ("听到", "收到……的消息"),
-    ("听不到", "收不到……的消息"),
-    ("定时器", "计时器"),
-    ("应答", "响应"),
-    ("引向", "重定向到"),
-    ("扣住", "扣留"),
-    ("提案者", "提议者"),
-    ("故事", "场景"),
-    ("新的运行", "新的模拟"),
-    ("旁白", "讲解"),
-    ("更新丢失", "丢失更新"),
-    ("更新的版本", "较新的版本"),
-    ("本次运行", "此次模拟"),
-    ("此运行", "此次模拟"),
-    ("要事", "关键事件"),
-    ("耐心", "超时时间"),
-    ("已宕机", "已停机"),
-    ("采纳", "沿用"),
-    ("领导者完整性", "领导者完备性"),
-];
 
 /// The translations in a file, by key and language.
 type Words = BTreeMap<String, BTreeMap<String, String>>;
@@ -181,29 +157,19 @@ fn unfillable(words: &Words, scenario_keys: &BTreeSet<String>) -> Vec<String> {
     scenario_keys.iter().filter(|key| !key.contains(".say.")).filter(has_placeholder).cloned().collect()
 }
 
-/// Returns the terms in a Chinese text that the glossary replaces, with their replacements.
-fn outdated(text: &str) -> Vec<String> {
-    // `msg_id` only begins like a unit.
-    let is_whole =
-        |old: &str, rest: &str| !(old.is_ascii() && rest.starts_with(|next: char| next.is_ascii_alphabetic()));
-    let found = GLOSSARY.iter().filter(|(old, _)| text.split(old).skip(1).any(|rest| is_whole(old, rest)));
-    found.map(|(old, new)| format!("{old} → {new}")).collect()
-}
-
 /// Returns the key of the rule that a mutant disables.
 fn rule_key(description: &str) -> Option<&'static str> {
-    let tables = SPECS.iter().flat_map(|spec| spec.words).chain([&words::EXPLANATIONS]);
-    let mut keys = tables.flat_map(|words| words.en.entries()).map(|(key, _)| key);
+    let mut keys = tables().flat_map(|words| words.en.entries()).map(|(key, _)| key);
     keys.find(|key| key.strip_suffix(".rule") == Some(description))
+}
+
+fn tables() -> impl Iterator<Item = &'static consistory_protocol_api::Words> {
+    [&words::WORDS, &words::EXPLANATIONS, &words::GALLERY].into_iter().chain(SPECS.iter().flat_map(|spec| spec.words))
 }
 
 /// Looks a key up in all compiled tables.
 fn template(language: &str, key: &str) -> Option<&'static str> {
-    let own = SPECS.iter().flat_map(|spec| spec.words);
-    [words::WORDS, words::EXPLANATIONS, words::GALLERY]
-        .iter()
-        .chain(own)
-        .find_map(|words| words.template(language, key))
+    tables().find_map(|words| words.template(language, key))
 }
 
 fn crates() -> PathBuf {
@@ -368,7 +334,7 @@ fn every_mutant_states_the_rule_that_it_disables() {
 
 #[test]
 fn the_template_states_the_rule_of_its_mutant() {
-    let words = parse(include_str!("../template/words.yml")).expect("a well-formed file");
+    let words = parse(include_str!("../../template/words.yml")).expect("a well-formed file");
     let mut descriptions =
         words.keys().filter(|key| key.contains(".mutant.") && key.split('.').count() == 3).peekable();
     assert!(descriptions.peek().is_some());
@@ -378,26 +344,6 @@ fn the_template_states_the_rule_of_its_mutant() {
 #[test]
 fn scenario_texts_other_than_captions_have_no_placeholders() {
     assert_eq!(unfillable(&all_words(), &indirect_keys()), [""; 0]);
-}
-
-#[test]
-fn chinese_texts_follow_the_glossary() {
-    let words = words_of_crates_and_page().filter_map(|(key, texts)| Some((key, texts.get("zh")?.clone())));
-    let texts = words.chain(files(&crates(), ".zh.md"));
-    let outdated =
-        texts.flat_map(|(location, text)| outdated(&text).into_iter().map(move |word| format!("{location}: {word}")));
-    assert_eq!(outdated.collect::<Vec<_>>(), [""; 0]);
-}
-
-/// Users type these, as in `msg_id`.
-#[test]
-fn identifiers_are_not_translated() {
-    for (key, texts) in words_of_crates_and_page() {
-        let words = texts["en"].split(|character: char| !character.is_ascii_alphanumeric() && character != '_');
-        for identifier in words.filter(|word| word.contains('_')) {
-            assert!(texts["zh"].contains(identifier), "{key} lacks {identifier} in Chinese");
-        }
-    }
 }
 
 /// A key may be a prefix of another key. The compiled tables must match the files.
@@ -418,8 +364,8 @@ mod samples {
     //! Tests that each check rejects a faulty sample.
 
     use super::{
-        BTreeSet, Words, literals, mismatched, outdated, parse, placeholders, repeated, scenario_keys, undefined,
-        unfillable, untranslated, unused,
+        BTreeSet, Words, literals, mismatched, parse, placeholders, repeated, scenario_keys, undefined, unfillable,
+        untranslated, unused,
     };
 
     fn sample(lines: &[&str]) -> Words {
@@ -458,12 +404,6 @@ mod samples {
             "d: { en: '%{x', zh: '%{x' }",
         ]);
         assert_eq!(mismatched(&words), ["b", "c", "d"]);
-    }
-
-    #[test]
-    fn a_term_outside_the_glossary_is_found() {
-        assert_eq!(outdated("定时器在 50 ms 后到期"), [" ms → 毫秒", "定时器 → 计时器"]);
-        assert_eq!(outdated("计时器在 50 毫秒后到期，并带有 msg_id"), [""; 0]);
     }
 
     #[test]

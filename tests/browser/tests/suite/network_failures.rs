@@ -72,12 +72,12 @@ pub(crate) fn a_run_is_explained_before_the_panels_arrive(engine: Engine) {
         assert_eq!(untranslated(&browser), [""; 0], "{caption}");
     };
     page.click_on_card("n4", "Crash");
-    check("n4 crashes");
+    check("n4 (Leader) crashes");
     browser.click("button", "Next");
     check("starts an election");
     browser.click("button", "By hand");
     browser.wait_for_element(".hand-readout");
-    check("");
+    assert_eq!(untranslated(&browser), [""; 0], "by hand");
     assert_eq!(page.error_notices(), [""; 0]);
 }
 

@@ -36,7 +36,7 @@ const PAGES: [&str; 7] = [
 type Action = fn(&Page<'_>, &Browser);
 
 /// In this order, each action finds the controls that it needs.
-const ACTIONS: [(&str, Action); 9] = [
+const ACTIONS: [(&str, Action); 11] = [
     ("go to the end", |_, browser| {
         browser.focus("slider", TIMELINE);
         browser.press_key(&Key::End);
@@ -47,6 +47,8 @@ const ACTIONS: [(&str, Action); 9] = [
     ("send a request", |_, browser| browser.call_on(".next-request", "click()")),
     ("undo", |_, browser| browser.click("button", "Undo*")),
     ("crash a node", |page, _| page.click_on_card("n2", "Crash")),
+    ("next step", |_, browser| browser.click("button", "Next")),
+    ("ask why", |_, browser| browser.click("button", "Why?")),
     ("play by hand", |_, browser| browser.click("button", "By hand")),
     ("play freely", |_, browser| browser.click("button", "Free play")),
 ];
@@ -92,11 +94,6 @@ fn measure(seconds: u32) -> Vec<(&'static str, f64)> {
         record(name, &|| action(&page, &browser));
     }
     page.pause();
-    record("ask why", &|| {
-        browser.focus("slider", TIMELINE);
-        browser.press_key(&Key::End);
-        browser.click("button", "Why?");
-    });
     for address in PAGES {
         record(address, &|| page.set_fragment(address));
     }

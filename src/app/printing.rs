@@ -39,7 +39,8 @@ pub(crate) fn set_handout(handout: Option<Handout>) {
 }
 
 /// Opens the browser's print dialog for a document, which gets a sheet of this class.
-pub(crate) fn print(class: &'static str, content: Handout) {
+pub(crate) fn print(store: &Store, class: &'static str, content: Handout) {
+    listen(store);
     REQUESTED.set(Some((class, content)));
     // A sandboxed frame may not print.
     let _ = window().print();

@@ -29,8 +29,8 @@ fn document(store: &Store, sequence: &Sequence, colours: &Colours) -> String {
 }
 
 fn print(store: &Store, sequence: Rc<Sequence>) {
-    let store = store.clone();
-    printing::print("sheet-figure", Rc::new(move |colours| document(&store, &sequence, colours)));
+    let owned = store.clone();
+    printing::print(store, "sheet-figure", Rc::new(move |colours| document(&owned, &sequence, colours)));
 }
 
 /// The messages, faults and deciding changes of state up to the cursor.

@@ -96,7 +96,7 @@ impl Task {
             &Request::Steps { output, is_wide } => {
                 let slides = if is_wide { slides.wide() } else { slides };
                 if output == Output::Print {
-                    return self.print(&slides, &mut *copy, is_wide).await.map(|()| None);
+                    return self.print(store, &slides, &mut *copy, is_wide).await.map(|()| None);
                 }
                 let is_png = output == Output::Png;
                 ("consistory-walkthrough.zip", "application/zip", self.steps(&slides, &mut *copy, is_png).await?)
@@ -110,7 +110,13 @@ impl Task {
         Ok(Some(Saved { name, bytes: content.len() }))
     }
 
-    async fn print(&self, slides: &Slides<'_>, run: &mut dyn Session, is_wide: bool) -> Result<(), Stop> {
+    async fn print(
+        &self,
+        store: &Store,
+        slides: &Slides<'_>,
+        run: &mut dyn Session,
+        is_wide: bool,
+    ) -> Result<(), Stop> {
         let mut document = String::new();
         for (index, step) in slides.steps().iter().enumerate() {
             self.report(index, slides.steps().len())?;
@@ -119,7 +125,7 @@ impl Task {
             self.yield_to_browser().await?;
         }
         let class = if is_wide { "sheet-slides sheet-wide" } else { "sheet-slides" };
-        printing::print(class, Rc::new(move |_| document.clone()));
+        printing::print(store, class, Rc::new(move |_| document.clone()));
         Ok(())
     }
 

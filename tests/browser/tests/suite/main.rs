@@ -311,6 +311,7 @@ scenarios! {
         first_figure => startup::first_figure_needs_no_wasm,
         polyfill_single_file => popover_polyfill::single_file_includes_polyfill,
         connection_lost => network_failures::lazy_loads_are_retried,
+        print_before_preload => network_failures::a_figure_is_printed_before_the_preload_ends,
         captions_before_panels => network_failures::a_run_is_explained_before_the_panels_arrive,
         failing_host => network_failures::offline_copy_replaces_a_failing_host,
         stalled_download => network_failures::stalled_download_shows_its_progress_and_fails,

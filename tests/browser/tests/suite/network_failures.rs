@@ -81,6 +81,18 @@ pub(crate) fn a_run_is_explained_before_the_panels_arrive(engine: Engine) {
     assert_eq!(page.error_notices(), [""; 0]);
 }
 
+/// The print layout is preloaded last, so a user can ask for a print before it has arrived.
+pub(crate) fn a_figure_is_printed_before_the_preload_ends(engine: Engine) {
+    let site = sites::strict();
+    let browser = Browser::start(engine);
+    block(&browser, &["*-panels.wasm"]);
+    Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/start?t=200ms", site.address()));
+    browser.execute("window.print = () => dispatchEvent(new Event('beforeprint'))", &[]);
+    browser.click("button", "Share link");
+    browser.click("button", "Print an exam figure");
+    browser.wait_for_element("#still.sheet-figure svg");
+}
+
 /// Waits for a download to fail, checks that the page is still usable, and retries with a working connection.
 #[track_caller]
 fn retry(browser: &Browser, has_view: impl Fn() -> bool) {

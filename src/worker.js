@@ -1,4 +1,4 @@
-// Starts a worker of the laboratory. Its first message names the page's own script and wasm, so both sides always have
+// Starts a worker for experiments or for a history. Its first message names the page's own script and wasm, so both sides always have
 // the same version. Without a window, that wasm's `main` serves the later messages.
 
 /** @param {MessageEvent<[string, string]>} event */

@@ -9,6 +9,7 @@ use crate::browser::{menus, stylesheets};
 use crate::cluster::{ChoiceButtons, SelectionReason, Shared};
 use crate::code::{grade_programs, load_editor};
 use crate::course::static_essay;
+use crate::panels::history::checking;
 use crate::panels::prompts;
 use crate::store::Store;
 use crate::store::loader::{Download, GradePrograms, Library, Loader, Page, Plan, RunSql, Typeset};
@@ -65,10 +66,12 @@ pub(crate) async fn connect_to_host(store: Store) {
     let _ = embedding(store).await;
 }
 
-/// Executes experiments for the page that has started this worker.
+/// Checks a history or executes experiments, for the page that has started this worker.
 pub(crate) async fn become_worker() {
-    if worker(LOADER).await.is_err() {
-        // The page then executes them itself.
+    let is_for_history = workers::connection::scope().name() == checking::WORKER_NAME;
+    let started = if is_for_history { history_worker().await } else { worker(LOADER).await };
+    if started.is_err() {
+        // The page then does the work itself.
         wasm_bindgen::throw_str("the worker's code could not be downloaded");
     }
 }
@@ -212,6 +215,12 @@ split_point! {
 split_point! {
     experiments: fn worker(loader: Loader) -> () {
         workers::serve(loader);
+    }
+}
+
+split_point! {
+    analysis: fn history_worker() -> () {
+        checking::serve();
     }
 }
 

@@ -1,5 +1,6 @@
 //! Executes an experiment in web workers, or in slices on the main thread where there are none.
 
+pub(crate) mod connection;
 mod job;
 mod server;
 mod thread;
@@ -9,11 +10,7 @@ pub(crate) use server::serve;
 pub(crate) use thread::prepare;
 
 use consistory_lab::experiments::{Batch, Reply, Work};
-use js_sys::Uint8Array;
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Event, MessageEvent};
 
 /// A message to a worker.
 type Request = (Work, Batch);
@@ -28,14 +25,6 @@ enum Response {
     Unable,
     /// It has stopped with an exception. The page infers this.
     Crashed,
-}
-
-fn encode(message: &impl Serialize) -> JsValue {
-    Uint8Array::from(postcard::to_allocvec(message).expect("every sequence has a known length").as_slice()).into()
-}
-
-fn decode<T: DeserializeOwned>(event: &Event) -> Option<T> {
-    postcard::from_bytes(&event.dyn_ref::<MessageEvent>()?.data().dyn_into::<Uint8Array>().ok()?.to_vec()).ok()
 }
 
 /// Returns a function that tells whether this many milliseconds have passed.

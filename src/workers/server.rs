@@ -1,13 +1,11 @@
-//! The code that runs inside a worker.
+//! The code that runs inside a worker for experiments.
 
-use super::{Request, Response, deadline, decode, encode};
+use super::connection::{listen, respond};
+use super::{Request, Response, deadline};
 use crate::store::loader::Loader;
 use consistory_lab::experiments::{Experiment, Work};
-use gloo::events::EventListener;
 use std::cell::Cell;
-use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::DedicatedWorkerGlobalScope;
 
 /// The interval between the replies to a long batch, in milliseconds.
 const REPLY_MS: f64 = 100.0;
@@ -19,15 +17,13 @@ thread_local! {
 
 /// Serves the page's requests, which come one at a time, until it terminates the worker.
 pub(crate) fn serve(loader: Loader) {
-    let listener = EventListener::new(&scope(), "message", move |event| {
-        let Some(request) = decode(event) else { return };
+    listen(move |request| {
         spawn_local(async move {
             if execute(loader, request).await.is_none() {
                 respond(&Response::Unable);
             }
         });
     });
-    listener.forget();
     respond(&Response::Ready);
 }
 
@@ -44,13 +40,4 @@ async fn execute(loader: Loader, (work, mut batch): Request) -> Option<()> {
     }
     PREVIOUS.set(Some((work, experiment)));
     Some(())
-}
-
-fn scope() -> DedicatedWorkerGlobalScope {
-    js_sys::global().unchecked_into()
-}
-
-fn respond(response: &Response) {
-    // Bytes can always be sent.
-    let _ = scope().post_message(&encode(response));
 }

@@ -1,14 +1,11 @@
 //! The page's handles of its workers, and the spare ones that it keeps for the next experiment.
 
-use super::{Request, Response, decode, encode};
-use gloo::events::{EventListener, EventListenerOptions};
+use super::connection::Connection;
+use super::{Request, Response};
 use gloo::timers::callback::Timeout;
-use gloo::utils::{document, window};
-use js_sys::{Array, Reflect};
+use gloo::utils::window;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use wasm_bindgen::JsValue;
-use web_sys::{Event, Url, Worker, WorkerOptions, WorkerType};
 use yew::Callback;
 
 /// The maximum number of workers. Each has its own memory.
@@ -31,9 +28,8 @@ enum State {
 
 /// A worker. Dropping it stops it at once.
 pub(super) struct Thread {
-    worker: Worker,
+    connection: Connection,
     shared: Rc<Shared>,
-    _listeners: [EventListener; 2],
 }
 
 struct Shared {
@@ -42,12 +38,9 @@ struct Shared {
 }
 
 impl Shared {
-    fn receive(&self, event: &Event) {
-        let response = decode(event).unwrap_or_else(|| {
-            // The page would otherwise treat the worker's error as its own, and stop.
-            event.prevent_default();
-            if self.state.get() == State::Starting { Response::Unable } else { Response::Crashed }
-        });
+    fn receive(&self, response: Option<Response>) {
+        let failure = if self.state.get() == State::Starting { Response::Unable } else { Response::Crashed };
+        let response = response.unwrap_or(failure);
         self.state.set(match &response {
             Response::Progress(reply) if !reply.is_last => State::Busy,
             Response::Ready | Response::Progress(_) => State::Idle,
@@ -59,29 +52,10 @@ impl Shared {
 }
 
 impl Thread {
-    /// Returns `None` in a sandbox without an origin, and in the single-file build, which has no URLs for its parts.
     fn start() -> Option<Self> {
-        let window = window();
-        if window.origin() == "null" || Reflect::has(&window, &JsValue::from_str("consistoryFile")).ok()? {
-            return None;
-        }
-        let boot = document().query_selector("script[data-js][data-wasm]").ok()??;
-        let base = Url::new_with_base(&boot.get_attribute("src")?, &boot.base_uri().ok()??).ok()?.href();
-        let url =
-            |attribute| Some(JsValue::from(Url::new_with_base(&boot.get_attribute(attribute)?, &base).ok()?.href()));
-        let files = Array::of2(&url("data-js")?, &url("data-wasm")?);
-        let options = WorkerOptions::new();
-        options.set_type(WorkerType::Module);
-        let script = Url::new_with_base("worker.js", &base).ok()?;
-        let worker = Worker::new_with_options(&script.href(), &options).ok()?;
-        worker.post_message(&files).ok()?;
         let shared = Rc::new(Shared { state: Cell::new(State::Starting), on_response: RefCell::default() });
-        let listeners = ["message", "error"].map(|name| {
-            let shared = shared.clone();
-            let options = EventListenerOptions::enable_prevent_default();
-            EventListener::new_with_options(&worker, name, options, move |event| shared.receive(event))
-        });
-        Some(Self { worker, shared, _listeners: listeners })
+        let receiver = shared.clone();
+        Some(Self { connection: Connection::start("experiments", move |response| receiver.receive(response))?, shared })
     }
 
     pub(super) fn listen(&self, on_response: Callback<Response>) {
@@ -94,18 +68,11 @@ impl Thread {
 
     pub(super) fn send(&self, request: &Request) {
         self.shared.state.set(State::Busy);
-        // Bytes can always be sent.
-        let _ = self.worker.post_message(&encode(request));
+        self.connection.send(request);
     }
 
     fn is_reusable(&self) -> bool {
         matches!(self.shared.state.get(), State::Starting | State::Idle)
-    }
-}
-
-impl Drop for Thread {
-    fn drop(&mut self) {
-        self.worker.terminate();
     }
 }
 

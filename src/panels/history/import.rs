@@ -1,6 +1,7 @@
 //! Imports a recorded history, from a file or pasted text, and shows its verdicts. It is parsed and checked
 //! in the browser, and never sent anywhere.
 
+use super::checking::{self, InputFile};
 use super::{HistoryEditor, cells, edit_link, operations_table, remark, verdicts};
 use crate::browser::{files, focus};
 use crate::i18n;
@@ -11,14 +12,13 @@ use crate::ui::hooks::state_setter;
 use consistory_scene::{Arg, Text, text};
 use consistory_session::SessionError;
 use consistory_session::analysis::figure::{self, Marks, SHOWN_MAX, interval};
-use consistory_session::analysis::imported::{HistoryReader, ImportedHistory, check_size, subjects};
+use consistory_session::analysis::imported::{ImportedHistory, check_size, subjects};
 use consistory_session::analysis::models::Model;
 use consistory_session::analysis::small_history::SmallHistory;
 use consistory_session::analysis::verdicts::{ModelVerdict, Verdicts};
 use consistory_session::export::Wording;
 use consistory_session::words::Language;
-use gloo_timers::future::TimeoutFuture;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
@@ -27,27 +27,13 @@ use yew::prelude::*;
 /// The element id of the result, which receives the focus after an import.
 const RESULT_ID: &str = "own-history";
 
-/// The length up to which all models of a history are checked in a moment.
-const QUICK_OPERATIONS_MAX: usize = 200;
-
 thread_local! {
     /// The imported history, which is kept while the checker is closed. It is not part of the run, so links omit it.
     static IMPORTED: RefCell<Option<Rc<ParsedFile>>> = const { RefCell::new(None) };
-    /// Incremented whenever a history is imported or closed, which cancels any parsing in progress.
-    static GENERATION: Cell<u32> = const { Cell::new(0) };
-}
-
-/// A file and the user's options for parsing it.
-#[derive(Clone, Default)]
-struct InputFile {
-    name: String,
-    bytes: Rc<[u8]>,
-    subject: String,
-    initial: String,
-    has_final_reads: bool,
 }
 
 /// A file, the result of parsing it, and its verdicts once they are known.
+#[derive(Clone)]
 struct ParsedFile {
     input_file: InputFile,
     read: Result<Rc<ImportedHistory>, SessionError>,
@@ -93,7 +79,7 @@ impl Import {
         let this = self.clone();
         let close = Callback::from(move |_: MouseEvent| {
             this.reset_view();
-            GENERATION.set(GENERATION.get().wrapping_add(1));
+            checking::cancel();
             this.store_result(None);
         });
         let content = match &parsed.read {
@@ -288,6 +274,7 @@ impl Import {
     }
 
     fn show_error(&self, input_file: InputFile, problem: SessionError) {
+        checking::cancel();
         self.store_result(Some(ParsedFile { input_file, read: Err(problem), verdicts: None, is_checked: false }));
     }
 
@@ -305,70 +292,28 @@ impl Import {
 
     /// Parses a file and checks its history. Calls `on_rendered` once the parsed history has been rendered.
     fn read(&self, input_file: InputFile, on_rendered: impl FnOnce() + 'static) {
-        let generation = GENERATION.get().wrapping_add(1);
-        GENERATION.set(generation);
+        checking::cancel();
         let this = self.clone();
         spawn_local(async move {
-            let Some(read) = read(&input_file, || GENERATION.get() == generation).await.transpose() else { return };
-            let read = read.map(Rc::new);
-            let can_be_judged = read.as_ref().is_ok_and(|read| read.can_be_judged && !read.seen.operations.is_empty());
-            let imported = this.store_result(Some(ParsedFile { input_file, read, verdicts: None, is_checked: false }));
-            TimeoutFuture::new(0).await;
+            let Some(read) = checking::read(&input_file).await else { return };
+            let parsed = ParsedFile { input_file, read: read.map(Rc::new), verdicts: None, is_checked: false };
+            this.store_result(Some(parsed.clone()));
+            let Some(()) = checking::pause().await else { return };
             on_rendered();
-            if can_be_judged && let Some(imported) = imported {
-                this.check(imported).await;
-            }
+            let history = parsed.read.clone().ok();
+            let Some(history) = history.filter(|read| read.can_be_judged && !read.seen.operations.is_empty()) else {
+                return;
+            };
+            checking::check(parsed.input_file.clone(), history, move |verdicts, is_checked| {
+                this.store_result(Some(ParsedFile { verdicts: Some(verdicts), is_checked, ..parsed.clone() }));
+            });
         });
     }
 
-    /// Checks one model at a time, yielding to the browser in between. The weaker models of a long history can take
-    /// seconds, so a violation of the strongest is shown before they are checked.
-    async fn check(self, mut imported: Rc<ParsedFile>) {
-        let Ok(history) = imported.read.clone() else { return };
-        let input_file = imported.input_file.clone();
-        let show = |verdicts, is_checked| {
-            let verdicts = Some(verdicts);
-            let read = Ok(history.clone());
-            self.store_result(Some(ParsedFile { input_file: input_file.clone(), read, verdicts, is_checked }))
-        };
-        let mut checker = history.checker();
-        while checker.step(&history.seen) {
-            if imported.verdicts.is_none()
-                && history.seen.operations.len() > QUICK_OPERATIONS_MAX
-                && let verdicts = checker.verdicts()
-                && !verdicts.weakest.is_empty()
-            {
-                imported = show(verdicts, false).unwrap_or(imported);
-            }
-            TimeoutFuture::new(0).await;
-            if IMPORTED.with_borrow(|now| now.as_ref().is_none_or(|now| !Rc::ptr_eq(now, &imported))) {
-                return;
-            }
-        }
-        show(checker.verdicts(), true);
-    }
-
-    fn store_result(&self, parsed: Option<ParsedFile>) -> Option<Rc<ParsedFile>> {
+    fn store_result(&self, parsed: Option<ParsedFile>) {
         let imported = parsed.map(Rc::new);
         IMPORTED.set(imported.clone());
-        self.imported.set(imported.clone());
-        imported
-    }
-}
-
-/// Parses a file in chunks, yielding to the browser in between. Returns `None` as soon as `is_current` returns `false`.
-async fn read(input_file: &InputFile, is_current: impl Fn() -> bool) -> Result<Option<ImportedHistory>, SessionError> {
-    TimeoutFuture::new(0).await;
-    let InputFile { name, bytes, subject, initial, has_final_reads } = input_file;
-    let mut reader = HistoryReader::new(bytes.to_vec(), name, subject, initial)?.with_final_reads(*has_final_reads);
-    loop {
-        TimeoutFuture::new(0).await;
-        if !is_current() {
-            return Ok(None);
-        }
-        if !reader.read_batch()? {
-            return reader.finish().map(Some);
-        }
+        self.imported.set(imported);
     }
 }
 

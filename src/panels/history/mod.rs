@@ -1,6 +1,7 @@
 //! The client history: each client's operations on a common time axis, and the consistency models that they satisfy.
 
 mod checker;
+pub(crate) mod checking;
 mod editor;
 mod import;
 pub(crate) mod verdicts;

@@ -1,6 +1,7 @@
 //! Identifiers and time. All are fixed-width integers, so a run is identical on every target.
 
 use core::fmt;
+use serde::{Deserialize, Serialize};
 
 /// Virtual time and durations, in microseconds since the start of the run.
 pub type Time = u64;
@@ -15,7 +16,7 @@ pub type Ppm = u32;
 pub const PPM: Ppm = 1_000_000;
 
 /// A process of the run: a node or a client. Nodes are numbered first, from 0, then clients.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ProcessId(pub u16);
 
 impl ProcessId {

@@ -34,6 +34,7 @@ pub mod diagram;
 pub mod figure;
 mod flight;
 mod graphics;
+pub mod key;
 mod large_cluster;
 pub mod layout;
 mod message;

@@ -1,24 +1,28 @@
 //! Translatable text and semantic colours.
 
+use crate::key::{self, Key};
 use consistory_kernel::{Fact, ProcessId, Time};
+use serde::{Deserialize, Serialize};
 
 /// The key of the template `%{text}`.
 const PLAIN: &str = "plain";
 
 /// A sentence or label: a key from a `words.yml`, and the arguments for its `%{name}` placeholders.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Text {
     /// The word key, for example `raft.role.leader`.
-    pub key: &'static str,
+    #[serde(deserialize_with = "key::deserialize")]
+    pub key: Key,
     /// Arguments by placeholder name.
-    pub args: Vec<(&'static str, Arg)>,
+    #[serde(deserialize_with = "key::deserialize_pairs")]
+    pub args: Vec<(Key, Arg)>,
 }
 
 /// A function that writes a [`Text`] in the reader's language.
 pub type Translate<'a> = &'a dyn Fn(&Text) -> String;
 
 /// The value of a placeholder in a [`Text`].
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Arg {
     /// A plain number.
     Number(i64),
@@ -29,7 +33,7 @@ pub enum Arg {
     /// Untranslated text from a user or protocol, such as a key, a value or a file position.
     Plain(String),
     /// Another word key without arguments.
-    Word(&'static str),
+    Word(#[serde(deserialize_with = "key::deserialize")] Key),
     /// Another text.
     Text(Box<Text>),
 }

@@ -19,6 +19,16 @@ const TAKE_LONGEST: &str = "const [done] = arguments;
     };
     check(-1, 12);";
 
+/// Uploads a history of `arguments[0]` operations, whose values repeat and whose middle read is stale.
+const CHECK_HISTORY: &str = "const [count] = arguments;
+    const operation = (_, index) => ['invoke', 'ok'].map((type) =>
+        `{:process ${index % 3}, :type :${type}, :f :${index === count / 2 ? 'read' : 'write'}, :value ${index % 7}}`);
+    const files = new DataTransfer();
+    files.items.add(new File([Array.from({ length: count }, operation).flat().join('\\n')], 'history.edn'));
+    const field = document.getElementById('own-file');
+    field.files = files.files;
+    field.dispatchEvent(new Event('change', { bubbles: true }));";
+
 const TIMELINE: &str = "Simulation time";
 const PANELS: &str = "Walkthrough, Properties, Details, Algorithm, Sequence, Operations, Log, Compare, Events, \
     Messages, Space-time, What if?, Parameters, Rules";
@@ -97,6 +107,11 @@ fn measure(seconds: u32) -> Vec<(&'static str, f64)> {
     for address in PAGES {
         record(address, &|| page.set_fragment(address));
     }
+    record("#/check", &|| page.set_fragment("#/check"));
+    record("check a history", &|| {
+        browser.execute(CHECK_HISTORY, &[(seconds * 10).into()]);
+        browser.wait_for_element("#own-history:has(.verdict):not(:has(.empty))");
+    });
     page.assert_no_errors();
     frames
 }

@@ -20,6 +20,41 @@ const STALE: &str = "{:process alice, :type :invoke, :f :write, :value 1, :time 
 {:process bob, :type :invoke, :f :read, :value nil, :time 20000000}
 {:process bob, :type :ok, :f :read, :value 0, :time 30000000}";
 
+/// Counts the workers that run, and their messages. They load `arguments[0]`.
+const WATCH_WORKERS: &str = "const script = arguments[0];
+    window.BuiltInWorker ??= Worker;
+    window.workers = { alive: 0, messages: 0 };
+    window.Worker = class extends BuiltInWorker {
+      constructor(_, options) {
+        super(script, options);
+        workers.alive += 1;
+        this.addEventListener('message', () => (workers.messages += 1));
+      }
+      terminate() { workers.alive -= 1; super.terminate(); }
+    };";
+
+pub(crate) fn a_long_history_is_checked_in_a_worker_if_one_starts(engine: Engine) {
+    let site = sites::strict();
+    let browser = Browser::start(engine);
+    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/check", site.address()));
+    browser.wait_for_element(".checker-empty");
+    let history = format!("{STALE}\n").repeat(15).replace(":time", ":ignored");
+    let check_with = |script: &str| {
+        browser.execute(WATCH_WORKERS, &[json!(script)]);
+        browser.execute(CHOOSE, &[json!(history)]);
+        browser.wait_for_element("#own-history:has(.verdict):not(:has(.empty))");
+        let result = "return [document.getElementById('own-history').textContent, workers.alive, workers.messages]";
+        let result = browser.execute(result, &[]);
+        browser.click("button", "Clear");
+        result
+    };
+    let [in_worker, in_page] = ["worker.js", "missing.js"].map(check_with);
+    assert!(in_worker[0].as_str().is_some_and(|text| text.contains("so it should return 1")), "{in_worker}");
+    assert_eq!(in_worker, json!([in_page[0], 0, 3]), "it reports readiness, the first violation and all verdicts");
+    assert_eq!(in_page, json!([in_worker[0], 0, 0]));
+    assert_eq!(page.error_notices(), [""; 0]);
+}
+
 pub(crate) fn uploaded_histories_are_checked(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);

@@ -7,7 +7,9 @@ use crate::views::history::ClientHistory;
 use consistory_checks::{Budget, Case, ConsistencyModel, Model, Object, Reason, Verdict, check_next_model};
 use consistory_histories::Gaps;
 use consistory_kernel::ProcessId;
+use consistory_scene::key::{self, Key};
 use consistory_scene::{Arg, Text, text};
+use serde::{Deserialize, Serialize};
 use std::cell::Cell;
 
 /// The search budget of one verdict in interactive use, in search states: about ten milliseconds.
@@ -26,10 +28,11 @@ const SMALL_COLLECTION_MAX: usize = 100;
 const STATES_MAX: u32 = 3_000;
 
 /// The verdict for one consistency model.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ModelVerdict {
     /// The model's id on the command line.
-    pub id: &'static str,
+    #[serde(deserialize_with = "key::deserialize")]
+    pub id: Key,
     /// The model's name.
     pub name: Text,
     /// The model's definition.
@@ -59,16 +62,17 @@ impl ModelVerdict {
 }
 
 /// Why a verdict is undecided.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Undecided {
     /// The translation key of the label shown instead of a verdict.
-    pub word: &'static str,
+    #[serde(deserialize_with = "key::deserialize")]
+    pub word: Key,
     /// The reason.
     pub because: Text,
 }
 
 /// An order of operations that explains the history.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WitnessOrder {
     /// The client whose view this is, or `None` for an order that all clients share.
     pub client: Option<ProcessId>,
@@ -77,7 +81,7 @@ pub struct WitnessOrder {
 }
 
 /// The verdicts for all models that apply to the shared object, strongest first.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Verdicts {
     /// The verdict for each model.
     pub models: Vec<ModelVerdict>,

@@ -5,7 +5,7 @@ use crate::browser::{focus, url};
 use crate::glossary;
 use crate::store::Store;
 use crate::ui::elements::{button, row};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, use_has_had_frame, use_store};
 use consistory_catalog::{QUESTIONS, TOOLS, Term, families, systems_of};
 use consistory_course::{INCIDENT_OUTLINES, OUTLINES};
 use consistory_scene::{sort, text};
@@ -21,9 +21,13 @@ const CAP: &str = "cap";
 #[component]
 pub(super) fn Overview() -> Html {
     let store = &use_store(Watch::SETTINGS);
+    let has_pictures = use_has_had_frame();
     let mut sections: Vec<(&'static str, Html)> = families()
         .map(|family| {
-            (family.title, grid(family.protocols.iter().map(|listing| protocol(store, listing.id)).collect()))
+            (
+                family.title,
+                grid(family.protocols.iter().map(|listing| protocol(store, listing.id, has_pictures)).collect()),
+            )
         })
         .collect();
     let incidents = INCIDENT_OUTLINES.iter().filter_map(|(address, protocol)| incident(store, address, protocol));
@@ -100,14 +104,15 @@ fn questions(store: &Store) -> Html {
     }
 }
 
-fn protocol(store: &Store, id: &str) -> Html {
+/// Renders the entry of a protocol. Without `has_picture`, the place of its picture is empty.
+fn protocol(store: &Store, id: &str, has_picture: bool) -> Html {
     let (Some(first), Some(summary)) = (find(id), summary_of(id)) else { return Html::default() };
     let systems = systems_of(id, store.language()).collect::<Vec<_>>().join(&store.word("catalog.separator"));
     let systems = (!systems.is_empty()).then(|| store.text(&text!("catalog.used-in", systems)));
     entry(
         link(introduction_address(id), store.text(&first.protocol_title)),
         store.text(&summary),
-        picture(store, id),
+        picture(store, id).map(|picture| if has_picture { picture } else { Html::default() }),
         systems,
     )
 }

@@ -1,7 +1,7 @@
 //! Shows the pre-rendered picture of a protocol. Pages outside the catalog load the component [`Thumbnail`] lazily.
 
 use crate::store::Store;
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, use_has_had_frame, use_store};
 use crate::ui::lazy::Pictured;
 use consistory_catalog::thumbnail_of;
 use yew::prelude::*;
@@ -10,7 +10,9 @@ use yew::prelude::*;
 #[component]
 pub(crate) fn Thumbnail() -> Html {
     let store = &use_store(Watch::SETTINGS);
-    use_context::<Pictured>().and_then(|Pictured(protocol)| picture(store, protocol)).unwrap_or_default()
+    let has_had_frame = use_has_had_frame();
+    let pictured = use_context::<Pictured>().filter(|_| has_had_frame);
+    pictured.and_then(|Pictured(protocol)| picture(store, protocol)).unwrap_or_default()
 }
 
 /// Renders the picture of a protocol, if it has one.

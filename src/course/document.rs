@@ -8,7 +8,7 @@ use super::lesson::LessonView;
 use super::math::use_typesetter;
 use super::progress;
 use crate::store::Store;
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, use_has_had_frame, use_store};
 use consistory_course::{Address, Document, Origin};
 use consistory_scene::{Text, text};
 use consistory_session::{SessionError, loaded_spec};
@@ -40,10 +40,11 @@ pub(super) fn DocumentPage(props: &DocumentProps) -> Html {
     let waiting =
         use_protocols(store, Result::as_ref(&parsed).map(|parsed| parsed.protocols.clone()).unwrap_or_default());
     let lacks_typesetter = use_typesetter(store, Result::as_ref(&parsed).is_ok_and(|parsed| parsed.has_formulas));
+    let has_had_frame = use_has_had_frame();
     let parsed = match (Result::as_ref(&parsed), waiting) {
         (Err(problems), _) => return problem_page(store, problems, None),
         (_, Some(page)) => return page,
-        _ if lacks_typesetter => return loading_page(store),
+        _ if lacks_typesetter || !has_had_frame => return loading_page(store),
         (Ok(parsed), None) => parsed,
     };
     let origin = props.origin.clone();

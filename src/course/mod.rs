@@ -40,7 +40,7 @@ pub(crate) use remote::RemoteDocument;
 
 use crate::app::printing;
 use crate::store::Store;
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, use_has_had_frame, use_store};
 use crate::ui::lazy::{LazyId, lazy};
 use assignment::{AssignmentPage, HandInPage};
 use consistory_course::{Address, Assignment, Origin};
@@ -61,7 +61,9 @@ pub(crate) fn Course() -> Html {
     install(store);
     host_state::restore(store);
     let address = use_memo(store.course(), |fragment| Address::read(fragment.as_deref().unwrap_or_default()));
+    let has_had_frame = use_has_had_frame();
     match &*address {
+        _ if !has_had_frame => layout::loading_page(store),
         Ok(address) => page(address.clone()),
         Err(problem) => layout::problem_page(store, std::slice::from_ref(problem), None),
     }
@@ -74,7 +76,7 @@ fn page(address: Address) -> Html {
         Address::Grading => lazy(LazyId::CourseGrading),
         Address::Document(Origin::Url(_), _) | Address::Essay(Origin::Url(_), _) => lazy(LazyId::CourseDownload),
         Address::Document(origin, step) => html! { <DocumentPage {key} {origin} {step} /> },
-        Address::Essay(origin, step) => html! { <DocumentPage {key} {origin} {step} is_essay=true /> },
+        Address::Essay(origin, step) => html! { <DocumentPage key={key + " essay"} {origin} {step} is_essay=true /> },
         Address::Quiz(quiz) => html! { <QuizPage {key} {quiz} /> },
         Address::HandIn(packed) => html! { <HandInPage {packed} /> },
         Address::Question(id) => html! { <essay::QuestionView {key} {id} /> },

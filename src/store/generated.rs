@@ -141,7 +141,8 @@ impl Store {
         }
         let generated = slot.as_mut()?;
         let count_before = generated.narrator.steps().len();
-        let events = if generated.is_waiting { 0 } else { EVENTS_PER_TASK };
+        // The task that opens or changes a run has much else to do.
+        let events = if generated.is_waiting { 0 } else { EVENTS_PER_TASK / if is_reusable { 1 } else { 4 } };
         let is_pending = generated.narrator.events_behind(run) > EVENTS_PER_TASK;
         if is_pending {
             generated.narrator.advance(events);

@@ -10,6 +10,9 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+/// A little more than the interval between frames at 60 Hz, in milliseconds.
+const FRAME_MS: u32 = 20;
+
 /// The changes in the store that re-render a component. A change of settings always does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Watch {
@@ -149,6 +152,13 @@ where
         slot
     });
     slot.borrow().clone()
+}
+
+/// Returns `false` until the browser has had time for a frame. This spreads a costly first render over two frames.
+#[hook]
+pub(crate) fn use_has_had_frame() -> bool {
+    // A timer, because a hidden page gets no animation frames.
+    use_loaded((), |()| gloo_timers::future::TimeoutFuture::new(FRAME_MS)).is_some()
 }
 
 /// Returns a callback that sets a state to the value that it derives from its input.

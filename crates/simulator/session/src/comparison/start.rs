@@ -7,7 +7,7 @@ use crate::api::{ComparedRun, Participant};
 use crate::live::LiveRun;
 use crate::registry;
 use crate::scenario::parse::{Setting, Statement};
-use crate::scenario::{at_token, edits, edits_of, order, parameters};
+use crate::scenario::{at_token, edits, edits_of, order, parameters, rejected};
 use crate::{ErrorMessage, SessionError};
 use consistory_kernel::{Edit, MEMORY_MAX, Moment, Time};
 use consistory_protocol_api::{AnySetup, AnySpec, Names, Recording};
@@ -116,7 +116,7 @@ fn execute_step(setup: &AnySetup, step: &DraftStep<'_>, timeline: &mut Recording
         }
         Statement::Directive(keyword, arguments) => vec![order(setup, *keyword, arguments)?],
     };
-    let at_step = |error| at_token(error, step.token);
+    let at_step = |error| rejected(error, setup.names(), step.token);
     pending.iter().try_for_each(|edit| edits::check(timeline.world(), edit)).map_err(at_step)?;
     pending.into_iter().try_for_each(|edit| edits::apply(timeline, edit)).map_err(at_step)
 }

@@ -4,6 +4,7 @@ use super::custom_text::{Caption, Narration};
 use super::keyword::{IDLE, OPERATIONS, REQUEST, RESPONSE};
 use super::parse::{Action, Condition, Line, Script, Setting, Statement, Token, Tokens, line};
 use super::script::Link;
+use crate::comparison::resolve_names;
 use crate::scenario::counts::WalkthroughSteps;
 use crate::scenario::expect::unmet;
 use crate::scenario::parameters::Overrides;
@@ -12,7 +13,7 @@ use crate::scenario::{ClampedTimes, Keyword, any_case, edits, expected, notation
 use crate::{ErrorMessage, SessionError};
 use consistory_kernel::{AnyWorld, Body, Edit, Moment, NodeCommand, ProcessId, RuleState, Time, Workload};
 use consistory_protocol_api::notation::parse_latency;
-use consistory_protocol_api::{AnySetup, AnySpec, Recording};
+use consistory_protocol_api::{AnySetup, AnySpec, Names, Recording};
 use consistory_scene::Arg;
 use std::rc::Rc;
 
@@ -243,7 +244,13 @@ fn apply(timeline: &mut Recording, edit: Edit, token: Token<'_>) -> Result<(), S
     if timeline.world().halted().is_some() {
         return Ok(());
     }
-    edits::apply(timeline, edit).map_err(|error| at_token(error, token))
+    edits::apply(timeline, edit).map_err(|error| rejected(error, timeline.names(), token))
+}
+
+/// Locates the error of a rejected edit, and names its processes: there will be no run to take their names from.
+pub(crate) fn rejected(mut error: SessionError, names: Names, token: Token<'_>) -> SessionError {
+    error.text = resolve_names(&error.text, &|id| names.name(id));
+    at_token(error, token)
 }
 
 /// Runs until a condition holds. Returns `false` if it does not hold by the deadline.

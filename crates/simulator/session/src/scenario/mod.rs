@@ -37,7 +37,9 @@ pub(crate) use clamped::ClampedTimes;
 pub(crate) use custom_text::Narration;
 pub use custom_text::{Caption, CustomText};
 pub use execute::{Execution, TIME_MAX, edits_of_statement, execute, start};
-pub(crate) use execute::{InvalidClaim, at_token, edits_of, edits_of_statement_in, execute_checked, order, settle};
+pub(crate) use execute::{
+    InvalidClaim, at_token, edits_of, edits_of_statement_in, execute_checked, order, rejected, settle,
+};
 pub use expect::expect;
 pub use expectations::Expectations;
 pub use goal::Goal;

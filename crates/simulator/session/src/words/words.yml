@@ -31,8 +31,8 @@ problem.address:
   en: "Nothing was found at this URL. Choose a scenario from the list."
   zh: "该网址没有对应的内容。请从列表中选择一个场景。"
 problem.operation:
-  en: "“%{operation}” is not an operation. Use one of these forms: %{forms}. A key has 1 to 8 letters or digits."
-  zh: "“%{operation}”不是有效操作。可用的形式如：%{forms}。键由 1 至 8 个字母或数字组成。"
+  en: "“%{operation}” is not an operation. Use one of these forms: %{forms}. A key has 1 to 8 letters, digits or underscores."
+  zh: "“%{operation}”不是有效操作。可用的形式如：%{forms}。键由 1 至 8 个字母、数字或下划线组成。"
 problem.parameter.unknown:
   en: "There is no parameter “%{name}”. Available parameters: %{known}."
   zh: "没有名为“%{name}”的参数。可用的有：%{known}。"
@@ -137,8 +137,8 @@ problem.scenario.too_late:
   en: "This line must come before the first event; move it to the top."
   zh: "该行必须位于任何事件之前；请移到开头。"
 problem.scenario.directive:
-  en: "Invalid arguments for “%{keyword}”. Valid examples: “log n1 1 1 2”, “term n1 3 vote n2”."
-  zh: "“%{keyword}”的参数有误。正确写法例如“log n1 1 1 2”或“term n1 3 vote n2”。"
+  en: "Invalid arguments for “%{keyword}”. The protocol index in the manual has its form for this protocol."
+  zh: "“%{keyword}”的参数有误。手册的协议索引列出了它在此协议中的写法。"
 problem.scenario.await:
   en: "Timed out waiting for “%{subject}”."
   zh: "等待“%{subject}”超时。"

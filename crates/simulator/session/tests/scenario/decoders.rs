@@ -1,7 +1,7 @@
 //! Hostile input: arbitrary bytes and tokens never panic, and every error has a message in both languages.
 
 use consistory_session::{open, open_scenario, open_text};
-use consistory_testing::check_translated;
+use consistory_testing::{check_translated, english};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
@@ -172,6 +172,16 @@ proptest! {
         if let Err(error) = open(&link) {
             check_translated(&error);
         }
+    }
+}
+
+#[test]
+fn a_rejected_action_names_its_process_as_the_text_does() {
+    for (text, expected) in
+        [("protocol raft\ncrash c1", "c1 is a client"), ("protocol two-phase-commit\nrestart rm2", "rm2 ")]
+    {
+        let error = open_scenario(text).err().expect("the action is rejected");
+        assert!(english(&error.text).starts_with(expected), "{}", english(&error.text));
     }
 }
 

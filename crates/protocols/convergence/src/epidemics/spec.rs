@@ -76,9 +76,9 @@ impl Spec for Epidemics {
             }
             ["heard", name] => {
                 let id = parse_process(world.node_count(), 0, name)?;
-                let ((key, stamp), _) = newest?;
-                let known = world.node(id).and_then(|node| node.get(key));
-                known.is_some_and(|known| known.item.stamp >= stamp)
+                newest.zip(world.node(id)).is_some_and(|(((key, stamp), _), node)| {
+                    node.get(key).is_some_and(|known| known.item.stamp >= stamp)
+                })
             }
             _ => return None,
         })

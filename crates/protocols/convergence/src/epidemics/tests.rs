@@ -78,6 +78,12 @@ fn every_dissemination_method_reaches_all_nodes() {
     }
 }
 
+#[test]
+fn no_node_has_heard_before_the_first_update() {
+    let run = Run::new(8, |_| {});
+    assert!(!run.holds("heard n7") && !run.holds("heard 1") && !run.holds("heard all"));
+}
+
 /// With a large `k`, rumour mongering also reaches every node, and then stops.
 #[test]
 fn rumour_mongering_terminates() {

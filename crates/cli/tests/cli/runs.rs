@@ -8,6 +8,10 @@ use serde_json::{Value, json};
 fn list_has_the_documented_json_shape() {
     let listed = run_cli("list --json").json();
     assert_eq!(keys(&listed), ["protocols", "models"]);
+    for protocol in listed["protocols"].as_array().expect("a list") {
+        let metrics = protocol["metrics"].as_array().expect("a list");
+        assert!((0..metrics.len()).all(|index| !metrics[..index].contains(&metrics[index])), "{metrics:?}");
+    }
     let raft = &listed["protocols"][0];
     assert_eq!(keys(raft), ["id", "title", "params", "properties", "mutants", "scenarios", "metrics"]);
     assert_eq!(raft["id"], "raft");

@@ -109,12 +109,11 @@ pub(crate) const fn blocked<P: CommitProtocol>() -> LiveMetric<P> {
 }
 
 /// Returns the metrics specific to commit protocols.
-pub(crate) const fn metrics<P: CommitProtocol>() -> [SampledMetric<P>; 4] {
+pub(crate) const fn metrics<P: CommitProtocol>() -> [SampledMetric<P>; 3] {
     [
         ("message_delays", |world| per_commit(world, |costs| costs.delays.into())),
         ("commit_messages", |world| per_commit(world, |costs| costs.messages.into())),
         ("commit_forced_writes", |world| per_commit(world, |costs| costs.forced.into())),
-        ("blocked_ms", |world| vec![P::judge(world.monitor()).blocked(world.time())]),
     ]
 }
 

@@ -19,7 +19,8 @@ Look up a protocol's id, its own parameters, and the words that it adds to the [
 For example, Raft has the operation `write` and the condition `leader`, so a scenario can say `client c1 write x 1` and `expect leader n1`.
 
 The scenario language explains [where each kind of word goes](scenario-language.md#protocol-operations-and-conditions), and has the
-parameters that all protocols share. A *live* parameter can change during a run.
+parameters that all protocols share. A *live* parameter can change during a run. Where the conditions include \"its metrics\", each metric
+in the protocol's panel is a condition with a number or a range. Each protocol's notes say what it does.
 ";
 
 fn root() -> PathBuf {
@@ -31,9 +32,9 @@ fn values(info: &ParameterInfo) -> String {
         ParameterType::Choice { choices } => {
             choices.iter().map(|choice| format!("`{}`", choice.name)).collect::<Vec<_>>().join(", ")
         }
-        ParameterType::Number { min, max } => format!("{min} to {max}"),
-        ParameterType::Ratio { max } => format!("0% to {}", percent_text(*max)),
-        ParameterType::Duration { min, max } => format!("{} to {}", duration_text(*min), duration_text(*max)),
+        ParameterType::Number { min, max } => format!("{min}–{max}"),
+        ParameterType::Ratio { max } => format!("0%–{}", percent_text(*max)),
+        ParameterType::Duration { min, max } => format!("{}–{}", duration_text(*min), duration_text(*max)),
         ParameterType::Range { min, max } => format!("range within {}..{}", duration_text(*min), duration_text(*max)),
         ParameterType::Latency => "distribution".to_owned(),
     }
@@ -42,14 +43,14 @@ fn values(info: &ParameterInfo) -> String {
 fn row(info: &ParameterInfo) -> String {
     let label = english(&info.label);
     let values = values(info);
-    let live = if info.live { "yes" } else { "no" };
-    format!("| `{}` | {label} | {values} | `{}` | {live} |\n", info.name, info.value)
+    let live = if info.live { " (live)" } else { "" };
+    format!("| `{}` | {label} | {values} | `{}`{live} |\n", info.name, info.value)
 }
 
 fn list_row(info: &ListInfo) -> String {
     let name = info.parameter.name;
     let label = english(&Text::key(info.parameter.label));
-    format!("| `{name}` | {label} | [list](scenario-language.md#lists) | `{}` | no |\n", info.value())
+    format!("| `{name}` | {label} | [list](scenario-language.md#lists) | `{}` |\n", info.value())
 }
 
 /// Returns the protocol's folder, relative to the repository.
@@ -62,9 +63,10 @@ fn folder(spec: &AnySpec) -> String {
     folders.find(|folder| root().join(folder).join("doc.en.md").is_file()).expect(spec.id)
 }
 
-/// Returns the protocol's `syntax.md`, if it has one, with its links to the article made relative to `docs/`.
+/// Returns the protocol's `syntax.md`, if it has one, with its links made relative to the index.
 fn syntax(folder: &str) -> String {
     let Ok(text) = std::fs::read_to_string(root().join(folder).join("syntax.md")) else { return String::new() };
+    let text = text.replace("../../../../../docs/protocols.md", "");
     format!("\n{text}").replace("\r\n", "\n").replace("](doc.", &format!("](../{folder}/doc."))
 }
 
@@ -72,16 +74,20 @@ fn section(spec: &'static AnySpec) -> String {
     let setup = spec.defaults();
     let world = setup.world(&mut Journal::disabled()).expect("valid defaults");
     let infos = parameters::describe(&setup, &world);
-    let size = infos.iter().filter(|info| matches!(info.name, "nodes" | "servers"));
+    let size = infos.iter().find(|info| matches!(info.name, "nodes" | "servers")).expect("a cluster has a size");
+    let size = match size.kind {
+        ParameterType::Number { max: 1, .. } => "one server".to_owned(),
+        _ => format!("{} `{}` (default {})", values(size), size.name, size.value),
+    };
     let own = infos.iter().filter(|info| spec.parameters().iter().any(|parameter| parameter.name == info.name));
-    let rows: String = size.chain(own).map(row).chain(lists::describe(&setup).iter().map(list_row)).collect();
-    let [title, summary] = [spec.title, spec.summary].map(|key| english(&Text::key(key)));
+    let rows: String = own.map(row).chain(lists::describe(&setup).iter().map(list_row)).collect();
+    let title = english(&Text::key(spec.title));
     let id = spec.id;
     let folder = folder(spec);
     let syntax = syntax(&folder);
     format!(
-        "\n## {title}\n\n{summary}\n\nId `{id}`. Notes: [English](../{folder}/doc.en.md), [中文](../{folder}/doc.zh.md).\n\n\
-         | parameter | meaning | values | default | live |\n|---|---|---|---|---|\n{rows}{syntax}"
+        "\n## {title}\n\nId `{id}`, with {size}. Notes: [English](../{folder}/doc.en.md), [中文](../{folder}/doc.zh.md).\n\n\
+         | parameter | meaning | values | default |\n|---|---|---|---|\n{rows}{syntax}"
     )
 }
 

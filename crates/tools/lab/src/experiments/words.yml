@@ -226,7 +226,7 @@ lab.experiment.raft-split-votes.summary:
   zh: "超时为 150 到 300 毫秒时，五台服务器的首次选举有多大概率失败？来源：Ongaro 的博士论文（2014）第 9 章的公式。"
 lab.experiment.commit-by-participant: { en: "Cost of a commit that a participant starts", zh: "由参与者发起的提交的开销" }
 lab.experiment.commit-by-participant.summary:
-  en: "Until all N participants know the outcome, 2PC takes 3N − 1 messages, 4 delays and N + 1 forced writes. Paxos Commit for F faults takes (N + 1)(F + 3) − 4, 5 and N + F + 1; here F = 1. Source: Gray and Lamport (2006), Figure 4."
+  en: "Until all N participants know the outcome, 2PC takes 3N − 1 messages, 4 delays and N + 1 forced writes. Paxos Commit for F faults takes (N + 1)(F + 3) − 4 messages, 5 delays and N + F + 1 forced writes; here F = 1. Source: Gray and Lamport (2006), Figure 4."
   zh: "要让 N 个参与者都得知结果，2PC 需要 3N − 1 条消息、4 个消息延迟和 N + 1 次强制写盘。容忍 F 个故障的 Paxos Commit 分别需要 (N + 1)(F + 3) − 4、5 和 N + F + 1，这里 F = 1。来源：Gray 与 Lamport（2006），图 4。"
 lab.experiment.commit-colocated: { en: "Cost of a commit with a co-located coordinator", zh: "协调者与参与者同处一个节点时的提交开销" }
 lab.experiment.commit-colocated.summary:

@@ -6,8 +6,6 @@ use consistory_scene::Text;
 use std::ops::Range;
 
 const DOCUMENT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/experiments.md");
-/// Longer commands are left to the page.
-const COMMAND_LINES_MAX: usize = 12;
 
 fn document() -> String {
     std::fs::read_to_string(DOCUMENT).expect("the document exists").replace("\r\n", "\n")
@@ -23,13 +21,13 @@ fn place(document: &str, publication: &Publication) -> Range<usize> {
 fn markdown(publication: &Publication, table: &Table) -> String {
     let line = |cells: Vec<&str>| format!("| {} |\n", cells.join(" | "));
     let [summary, _] = LANGUAGES.map(|language| say(language, &Text::key(publication.summary)));
-    let head = line(table.head.iter().map(String::as_str).collect()) + &line(vec!["---"; table.head.len()]);
+    // A measured column follows the published one, which names the quantity.
+    let titles = table.head.iter().map(|title| if title.ends_with(": measured") { "measured" } else { title });
+    let head = line(titles.collect()) + &line(vec!["---"; table.head.len()]);
     let rows: String = table.rows.iter().map(|row| line(row.iter().map(|cell| cell.text.as_str()).collect())).collect();
-    let command = publication.commands().next().filter(|command| command.lines().count() <= COMMAND_LINES_MAX);
-    let command = command.map(|command| format!(" The first row:\n\n```\n{command}\n```")).unwrap_or_default();
-    let (address, seeds) = (publication.address(), publication.seeds);
+    let Publication { id, seeds, .. } = publication;
     format!(
-        "{}\n\n{head}{rows}\nIn the page: `{address}`. Runs per row: {seeds}.{command}\n",
+        "{}\n\n{head}{rows}\nExperiment `{id}`. Runs per row: {seeds}.\n",
         summary.replace(". ", ".\n").replace("? ", "?\n").replace("al.\n", "al. ")
     )
 }
@@ -50,6 +48,7 @@ fn documented(document: &str, publication: &Publication) -> Table {
 fn the_document_follows_the_definitions() {
     let document = document();
     assert_eq!(document.matches("<!-- experiment ").count(), PUBLICATIONS.len());
+    assert!(document.contains(&PUBLICATIONS[0].commands().next().expect("it has a row")), "the example is current");
     for publication in PUBLICATIONS {
         assert_eq!(document[place(&document, publication)], markdown(publication, &documented(&document, publication)));
     }

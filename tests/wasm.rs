@@ -4,7 +4,7 @@
 use cluster::painter::{Frame, Painter};
 use cluster::palette::Palette;
 use consistory_kernel::{MessageId, ProcessId, StepId, Time};
-use consistory_scene::figure::{Figure, Focus, MessageContext, MessageLayer, Viewport};
+use consistory_scene::figure::{Figure, Focus, MessageContext, MessageLayer, Step, Viewport};
 use consistory_scene::{
     Card, Emphasis, Fate, Flight, Health, Message, Scene, Shape, Sign, Status, Text, TimerArc, Tone, layout::Point,
 };
@@ -99,7 +99,7 @@ fn check(flights: u16, reduced_motion: bool) {
     let mut painter = painter();
     let messages: Vec<Message> = scene.flights.iter().cloned().map(Message::new).collect();
     let translate = |_: &Text| "AppendEntries".to_owned();
-    let figure = Figure::new(&scene, None, Viewport::new(832.0, 697.0), "", &translate);
+    let figure = Figure::new(&scene, None, Viewport::new(832.0, 697.0), &Step::default(), &translate);
     painter.set_layer(MessageLayer::new(&messages, &MessageContext::new(&figure.layout, &figure.drawing, &translate)));
     let first = Frame {
         scene: &scene,

@@ -48,8 +48,7 @@ pub(crate) fn print(store: &Store, class: &'static str, content: Handout) {
 
 /// Builds the print sheet before every print, for the lifetime of the page.
 pub(crate) fn listen(store: &Store) {
-    let was_listening = IS_LISTENING.replace(true);
-    if was_listening {
+    if IS_LISTENING.replace(true) {
         return;
     }
     let store = store.clone();

@@ -89,13 +89,13 @@ pub(crate) fn framed_cluster_view(store: &Store, frame: Option<Viewport>) -> Htm
     }
 }
 
-/// A function that lays out a scene, such as [`Figure::at_step`].
+/// A function that lays out a scene, such as [`Figure::new`].
 pub(crate) type Arrange = fn(&Scene, Option<&Diagram>, Viewport, &Step, &dyn Fn(&Text) -> String) -> Figure;
 
 #[derive(Properties)]
 pub(crate) struct ClusterViewProps {
     /// Lays out the view. A comparison passes its own function, whose code is downloaded with it.
-    #[prop_or(Figure::at_step as Arrange)]
+    #[prop_or(Figure::new as Arrange)]
     pub(crate) arrange: Arrange,
     /// The viewport to lay the figure out for, instead of the element's size. The figure is then scaled to the element.
     #[prop_or_default]

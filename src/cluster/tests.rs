@@ -4,7 +4,7 @@ use super::gesture::{Gesture, GestureOutcome};
 use consistory_kernel::ProcessId;
 use consistory_scene::figure::{Layout, Partition, Variant, Viewport};
 use consistory_scene::layout::Point;
-use consistory_scene::{Card, Client, Emphasis, Health, Rect, Scene, Status, Text, Tone};
+use consistory_scene::{Card, Client, Rect, Scene, Text, Tone};
 use consistory_session::Selection;
 
 /// The view's sizes in the supported layouts, and in short, narrow and zoomed windows.
@@ -26,19 +26,10 @@ fn card(number: u16) -> Card {
     Card {
         id: ProcessId(number),
         name: format!("n{}", number + 1),
-        status: Status::Up,
         role: Text::plain("Follower"),
-        emphasis: Emphasis::Plain,
         tone: Tone::epoch(1),
         badge: Text::plain("term 1"),
-        timer: None,
-        dots: None,
-        gauge: None,
-        ties: Vec::new(),
-        pile: Vec::new(),
-        strip: None,
-        fields: Vec::new(),
-        health: Health::default(),
+        ..Card::default()
     }
 }
 

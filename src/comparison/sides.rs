@@ -77,7 +77,7 @@ impl Side {
         if self.store.read(|session| session.scene().crowd.is_some()) {
             html! { <LargeClusterView /> }
         } else {
-            html! { <ClusterView arrange={Figure::compact_at_step as Arrange} /> }
+            html! { <ClusterView arrange={Figure::compact as Arrange} /> }
         }
     }
 

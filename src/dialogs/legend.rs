@@ -7,7 +7,6 @@ use crate::timeline::marks::mark_style;
 use crate::ui::elements::tone_class;
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons;
-use consistory_kernel::ProcessId;
 use consistory_scene::figure::{Face, Focus, Item, LinkKind, Shape, TimerMark, Variant};
 use consistory_scene::layout::Point;
 use consistory_scene::{
@@ -168,26 +167,6 @@ fn message_entries(store: &Store, observed: &Observed) -> Vec<LegendRow> {
     entries
 }
 
-fn blank_card() -> Card {
-    Card {
-        id: ProcessId(0),
-        name: String::new(),
-        status: Status::Up,
-        role: Text::plain(""),
-        emphasis: Emphasis::Plain,
-        tone: Tone::Neutral,
-        badge: Text::plain(""),
-        timer: None,
-        dots: None,
-        gauge: None,
-        ties: Vec::new(),
-        pile: Vec::new(),
-        strip: None,
-        fields: Vec::new(),
-        health: Health::default(),
-    }
-}
-
 /// Renders the first item of a card's face that `is_wanted`.
 fn part(store: &Store, card: &Card, variant: Variant, is_wanted: impl Fn(&Item) -> bool) -> Option<Html> {
     let (width, height) = if variant == Variant::Name { (52.0, 24.0) } else { variant.card_size() };
@@ -232,7 +211,7 @@ fn node_entries(store: &Store, observed: &Observed) -> Vec<LegendRow> {
         let with_role = observed.cards().filter(|card| card.emphasis == emphasis && card.status == Status::Up);
         let (description, is_visible) =
             describe(key, "roles", join_distinct(store, with_role.map(|card| card.role.clone())), fallback);
-        entries.push(entry(border(store, &Card { emphasis, ..blank_card() }), description, is_visible));
+        entries.push(entry(border(store, &Card { emphasis, ..Card::default() }), description, is_visible));
     }
     let tinted = observed.cards().find(|card| !store.text(&card.badge).is_empty());
     let (badge, tone) = tinted.map_or((String::new(), Tone::Epoch(1)), |card| (store.text(&card.badge), card.tone));
@@ -255,11 +234,11 @@ fn node_entries(store: &Store, observed: &Observed) -> Vec<LegendRow> {
         if status == Status::Absent && !observed.scenes.iter().any(|scene| scene.is_open) {
             continue;
         }
-        entries.push(entry(border(store, &Card { status, ..blank_card() }), store.word(word), is_visible));
+        entries.push(entry(border(store, &Card { status, ..Card::default() }), store.word(word), is_visible));
     }
-    let dimmed = html! { <span ~style={format!("opacity:{}", Focus::DIMMED_OPACITY)}>{ border(store, &Card { emphasis: Emphasis::Strong, ..blank_card() }) }</span> };
+    let dimmed = html! { <span ~style={format!("opacity:{}", Focus::DIMMED_OPACITY)}>{ border(store, &Card { emphasis: Emphasis::Strong, ..Card::default() }) }</span> };
     entries.push(entry(dimmed, store.word("legend.dimmed"), store.read(|session| session.is_at_step())));
-    let selected = html! { <span class="card-selected">{ border(store, &blank_card()) }</span> };
+    let selected = html! { <span class="card-selected">{ border(store, &Card::default()) }</span> };
     entries.push(entry(selected, store.word("legend.selected"), store.read_view(|view| view.selection).is_some()));
     let degraded = Health { skew_ppm: 100_000, jumped: 10_000, slow: 10_000, slow_disk: 10_000 };
     for fault in degraded.labels() {

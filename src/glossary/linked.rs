@@ -121,14 +121,16 @@ fn link_words(html: &str, vocabulary: &Vocabulary) -> String {
 #[cfg(test)]
 mod tests {
     use consistory_scene::Text;
-    use consistory_scene::figure::{Figure, Viewport};
+    use consistory_scene::figure::{Figure, Step, Viewport};
 
     #[test]
     fn a_name_is_linked_once_and_only_in_text() {
         let mut scene = (*consistory_session::open("#/p/raft").expect("a run").session.scene()).clone();
         // This name also occurs in the entity `&amp;`, where it must not be linked.
         scene.cards[1].name = "amp".to_owned();
-        let figure = Figure::new(&scene, None, Viewport::new(800.0, 600.0), "", &|text: &Text| text.key.to_owned());
+        let figure = Figure::new(&scene, None, Viewport::new(800.0, 600.0), &Step::default(), &|text: &Text| {
+            text.key.to_owned()
+        });
         let html = super::link_words("<p title=\"n1\"><code>n1</code> &amp; n1</p><p>n1</p>", &figure.vocabulary);
         assert_eq!(
             html,

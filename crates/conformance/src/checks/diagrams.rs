@@ -13,7 +13,7 @@ use crate::scenarios::{open_listed, seek};
 use crate::suite::Suite;
 use consistory_kernel::{MS, ProcessId, Time};
 use consistory_sampling as sampling;
-use consistory_scene::figure::{Figure, Ink, Item, Layout, Partition};
+use consistory_scene::figure::{Figure, Ink, Item, Layout, Partition, Step};
 use consistory_scene::{Rect, Scene};
 use consistory_session::export::svg::Snapshot;
 use consistory_session::words::Language;
@@ -131,9 +131,8 @@ fn layout_defects(session: &mut LiveRun, is_first: bool) -> BTreeSet<String> {
     // The layouts at the start, without any partition. The cards must stay in these places.
     let unpartitioned = Scene { groups: Vec::new(), ..(*session.scene()).clone() };
     let diagram = session.diagram(None);
-    let no_caption = "";
     let initial_layouts = VIEWS.map(|(_, viewport)| {
-        Figure::new(&unpartitioned, diagram.as_deref(), viewport, no_caption, &|_text| String::new()).layout
+        Figure::new(&unpartitioned, diagram.as_deref(), viewport, &Step::default(), &|_text| String::new()).layout
     });
     let mut defects = BTreeSet::new();
     for (index, time) in instants(session).into_iter().enumerate() {

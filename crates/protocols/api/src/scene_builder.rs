@@ -12,23 +12,7 @@ use consistory_scene::{
 
 /// Returns a card that shows only the node's name, looked up in `names`, and its role.
 pub(crate) fn named_card(names: Names, id: ProcessId, role: &'static str, emphasis: Emphasis) -> Card {
-    Card {
-        id,
-        name: names.name(id),
-        status: Status::Up,
-        role: Text::key(role),
-        emphasis,
-        tone: Tone::Neutral,
-        badge: Text::plain(""),
-        timer: None,
-        dots: None,
-        gauge: None,
-        ties: Vec::new(),
-        pile: Vec::new(),
-        strip: None,
-        fields: Vec::new(),
-        health: Health::default(),
-    }
+    Card { id, name: names.name(id), role: Text::key(role), emphasis, ..Card::default() }
 }
 
 /// The maximum number of stopped nodes that get a card in a large cluster.

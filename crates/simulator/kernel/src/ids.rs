@@ -16,7 +16,7 @@ pub type Ppm = u32;
 pub const PPM: Ppm = 1_000_000;
 
 /// A process of the run: a node or a client. Nodes are numbered first, from 0, then clients.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ProcessId(pub u16);
 
 impl ProcessId {

@@ -5,7 +5,7 @@ use crate::{Text, Tone};
 use consistory_kernel::{ProcessId, Time};
 
 /// A node as shown in the cluster view.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Card {
     /// The node.
     pub id: ProcessId,
@@ -47,9 +47,10 @@ impl Card {
 }
 
 /// Whether a node is running.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Status {
     /// Running.
+    #[default]
     Up,
     /// Crashed; it has lost all state that was not persisted.
     Crashed,
@@ -60,9 +61,10 @@ pub enum Status {
 }
 
 /// The border style that indicates a node's role.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Emphasis {
     /// Thin: a follower.
+    #[default]
     Plain,
     /// Dashed: a candidate.
     Tentative,

@@ -18,6 +18,12 @@ pub struct Text {
     pub args: Vec<(Key, Arg)>,
 }
 
+impl Default for Text {
+    fn default() -> Self {
+        Self::plain("")
+    }
+}
+
 /// A function that writes a [`Text`] in the reader's language.
 pub type Translate<'a> = &'a dyn Fn(&Text) -> String;
 

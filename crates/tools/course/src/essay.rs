@@ -7,7 +7,7 @@
 use crate::clip::Clip;
 use crate::lesson::{Lesson, Question, Step};
 use crate::math;
-use consistory_scene::figure::{Figure, Viewport};
+use consistory_scene::figure::{self, Figure, Viewport};
 use consistory_scene::{Text, text};
 use consistory_session::words::args::plain;
 use consistory_session::{LiveRun, Session};
@@ -136,9 +136,8 @@ impl Column {
             }
         }
         // A diagram's size does not depend on its texts, so they are left empty.
-        let caption = "";
         let translate = |_: &Text| String::new();
-        Figure::new(&scene, diagram.as_deref(), viewport, caption, &translate).layout.height
+        Figure::new(&scene, diagram.as_deref(), viewport, &figure::Step::default(), &translate).layout.height
     }
 }
 

@@ -1,6 +1,6 @@
 //! Exercises that a user enters: lists of positions and names, and gestures on a space-time diagram.
 
-use consistory_scene::figure::{Figure, Viewport};
+use consistory_scene::figure::{Figure, Step, Viewport};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{
     Command, EditCommand, Overrides, Session, Source, ViewState, codec, open, open_scenario, open_text, open_with,
@@ -14,7 +14,13 @@ fn run(script: &str) -> Box<dyn Session> {
 
 fn figure(session: &dyn Session, width: f64) -> Figure {
     let translate = |text: &_| sentence(Language::English, text, &|id| format!("n{}", id.0));
-    Figure::new(&session.scene(), session.diagram(None).as_deref(), Viewport::new(width, 630.0), "", &translate)
+    Figure::new(
+        &session.scene(),
+        session.diagram(None).as_deref(),
+        Viewport::new(width, 630.0),
+        &Step::default(),
+        &translate,
+    )
 }
 
 fn texts(session: &dyn Session, width: f64) -> Vec<String> {

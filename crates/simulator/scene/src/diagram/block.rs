@@ -95,6 +95,12 @@ impl PartialEq for Block {
     }
 }
 
+impl Default for Block {
+    fn default() -> Self {
+        Self::column(Vec::<Self>::new())
+    }
+}
+
 impl Block {
     pub(super) fn new(element: impl Element) -> Self {
         Self { element: Rc::new(element), characters: None, lines: None, weight: 1, priority: Priority::Essential }

@@ -12,7 +12,7 @@ use crate::{Rect, Text, Tone, text};
 const INSET: f64 = space::S + 1.0;
 
 /// A short text in a box: a key, a log entry, a state or a table cell. Its style carries meaning besides its tone.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Chip {
     pub(super) text: Text,
     pub(super) shorter: Option<Text>,
@@ -26,9 +26,10 @@ pub struct Chip {
     pub(super) tag: Option<Box<Text>>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Style {
     Bare,
+    #[default]
     Outlined,
     Tinted,
     Solid,
@@ -45,18 +46,7 @@ pub(super) enum Style {
 impl Chip {
     /// Creates an outlined chip.
     pub fn new(text: Text) -> Self {
-        Self {
-            text,
-            shorter: None,
-            tone: Tone::Neutral,
-            style: Style::Outlined,
-            is_strong: false,
-            is_large: false,
-            key: None,
-            title: None,
-            mention: None,
-            tag: None,
-        }
+        Self { text, ..Self::default() }
     }
 
     /// Creates an outlined chip of data that has no translation.

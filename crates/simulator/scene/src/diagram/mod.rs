@@ -96,7 +96,7 @@ use crate::{Text, Tone};
 use consistory_kernel::{MessageId, ProcessId};
 
 /// The figure of a protocol at one instant. Nodes and clients that no block places are added below it.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Diagram {
     pub(crate) root: Block,
     pub(crate) cards: CardDetail,
@@ -251,24 +251,7 @@ impl Diagram {
 
     /// Creates a diagram from its outermost block.
     pub fn new(root: impl Into<Block>) -> Self {
-        Self {
-            root: root.into(),
-            cards: CardDetail::default(),
-            slim_width: 0,
-            least_width: None,
-            compared: None,
-            has_progress_curve: false,
-            has_badges: true,
-            receding: Vec::new(),
-            arrangement: Arrangement::default(),
-            callouts: Vec::new(),
-            arrows: Vec::new(),
-            roles: Vec::new(),
-            note: None,
-            alert: None,
-            queues: Vec::new(),
-            unrelated: Vec::new(),
-        }
+        Self { root: root.into(), has_badges: true, ..Self::default() }
     }
 
     /// Returns the arrangement that suits the run, or `None` if the diagram has only one.

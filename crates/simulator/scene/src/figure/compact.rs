@@ -36,17 +36,6 @@ impl Figure {
         scene: &Scene,
         diagram: Option<&Diagram>,
         viewport: Viewport,
-        caption: &str,
-        translate: Translate<'_>,
-    ) -> Self {
-        Self::compact_at_step(scene, diagram, viewport, &Step::narrated(caption), translate)
-    }
-
-    /// Does the same as [`Self::compact`] for a step, which may declare its focus and its details.
-    pub fn compact_at_step(
-        scene: &Scene,
-        diagram: Option<&Diagram>,
-        viewport: Viewport,
         step: &Step,
         translate: Translate<'_>,
     ) -> Self {

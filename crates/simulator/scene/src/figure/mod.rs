@@ -192,20 +192,7 @@ pub struct Figure {
 
 impl Figure {
     /// Lays out a scene with its diagram, if it has one, in the largest sizes that fit.
-    ///
-    /// `caption` is the text whose subjects [`Focus::of_caption`] finds.
     pub fn new(
-        scene: &Scene,
-        diagram: Option<&Diagram>,
-        viewport: Viewport,
-        caption: &str,
-        translate: Translate<'_>,
-    ) -> Self {
-        Self::at_step(scene, diagram, viewport, &Step::narrated(caption), translate)
-    }
-
-    /// Does the same as [`Self::new`] for a step, which may declare its focus and its details.
-    pub fn at_step(
         scene: &Scene,
         diagram: Option<&Diagram>,
         viewport: Viewport,

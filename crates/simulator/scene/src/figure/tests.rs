@@ -1,6 +1,6 @@
 //! Tests of the layout's own rules. The diagrams of the protocols are tested in `consistory-session`.
 
-use super::{Figure, Focus, Viewport};
+use super::{Figure, Focus, Step, Viewport};
 use crate::diagram::{Block, Chip, Chips, Diagram, Frame, Label, Priority, Table};
 use crate::{Arg, Rect, Scene, Text};
 
@@ -9,7 +9,13 @@ fn figure(root: impl Into<Block>, (width, height): (f64, f64), caption: &str) ->
         [(_, Arg::Plain(plain))] => plain.clone(),
         _ => text.key.to_owned(),
     };
-    Figure::new(&Scene::default(), Some(&Diagram::new(root)), Viewport::new(width, height), caption, &translate)
+    Figure::new(
+        &Scene::default(),
+        Some(&Diagram::new(root)),
+        Viewport::new(width, height),
+        &Step::narrated(caption),
+        &translate,
+    )
 }
 
 fn bounds(figure: &Figure, key: &str) -> Option<Rect> {
@@ -50,7 +56,8 @@ fn a_tall_diagram_gives_way_where_it_must_not_scroll() {
     let viewport = Viewport::new(390.0, 400.0).scrolling(false);
     let is_drawn = |lines| {
         let diagram = Diagram::new(Block::of(Chip::plain(1)).height(lines));
-        !texts(&Figure::new(&Scene::default(), Some(&diagram), viewport, "", &|_| "1".to_owned())).is_empty()
+        !texts(&Figure::new(&Scene::default(), Some(&diagram), viewport, &Step::default(), &|_| "1".to_owned()))
+            .is_empty()
     };
     assert!(is_drawn(3) && !is_drawn(30));
 }

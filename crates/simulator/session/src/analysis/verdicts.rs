@@ -181,7 +181,7 @@ impl IncrementalChecker {
             verdicts.filter_map(|verdict| Model::from_id(verdict.id))
         };
         let is_implied = |model: &Model| with_result(false).any(|other| other != *model && model.is_at_least(other));
-        let name = |model| Text::key(name_key(model));
+        let name = |model| Text::key(model_keys(model).0);
         Verdicts {
             strongest: strongest_of(with_result(true)).into_iter().map(name).collect(),
             weakest: with_result(false).filter(|model| !is_implied(model)).map(name).collect(),
@@ -320,12 +320,6 @@ pub fn model_keys(model: Model) -> (&'static str, &'static str) {
     }
 }
 
-/// Returns the translation key of a model's name.
-fn name_key(model: Model) -> &'static str {
-    let (name, _definition) = model_keys(model);
-    name
-}
-
 /// Returns the name and the definition of one of Elle's models that is not a basic [`Model`].
 fn variant_texts(model: ConsistencyModel) -> Option<(Text, Text)> {
     let isolation = model.isolation()?;
@@ -335,7 +329,7 @@ fn variant_texts(model: ConsistencyModel) -> Option<(Text, Text)> {
         } else {
             ("model.real-time", "model.real-time.says")
         };
-        let base = Arg::Word(name_key(Model::from_id(base.id())?));
+        let base = Arg::Word(model_keys(Model::from_id(base.id())?).0);
         return Some((text!(name, model = base.clone()), text!(says, model = base)));
     }
     let (name, says) = match isolation.id() {

@@ -2,7 +2,7 @@
 //! every machine.
 
 use consistory_kernel::{MS, ProcessId};
-use consistory_scene::figure::{Figure, Viewport};
+use consistory_scene::figure::{Figure, Step, Viewport};
 use consistory_scene::{MarkKind, Text};
 use consistory_session::scenario::TIME_MAX;
 use consistory_session::{Command, EditCommand, Session, open_scenario};
@@ -53,7 +53,13 @@ fn build_two_diagrams(session: &dyn Session) {
 /// Lays out the diagram for a desktop. A text stands for itself, so that the cost of translating is left out.
 fn lay_out(session: &dyn Session) -> Figure {
     let translate = |text: &Text| text.key.to_owned();
-    Figure::new(&session.scene(), session.diagram(None).as_deref(), Viewport::new(1080.0, 700.0), "", &translate)
+    Figure::new(
+        &session.scene(),
+        session.diagram(None).as_deref(),
+        Viewport::new(1080.0, 700.0),
+        &Step::default(),
+        &translate,
+    )
 }
 
 fn query_panels(session: &dyn Session) {

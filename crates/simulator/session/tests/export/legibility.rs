@@ -3,7 +3,7 @@
 use crate::pictures::{diagram_of, with_wording};
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_sampling as sampling;
-use consistory_scene::figure::{BadgePlace, CardHeading, Figure, Font, Partition, Variant, Viewport};
+use consistory_scene::figure::{BadgePlace, CardHeading, Figure, Font, Partition, Step, Variant, Viewport};
 use consistory_scene::layout::Point;
 use consistory_scene::{Card, Rect, Scene};
 use consistory_session::views::plot::{Axis, Filter, Label, Overlay, Pen, Plot, Surface};
@@ -61,7 +61,9 @@ fn processes(scene: &Scene) -> Vec<ProcessId> {
 
 /// Lays out the main view with a placeholder for every text, since sizes do not depend on them.
 fn figure(session: &dyn Session, viewport: Viewport) -> Figure {
-    Figure::new(&session.scene(), session.diagram(None).as_deref(), viewport, "", &|_| "placeholder".to_owned())
+    Figure::new(&session.scene(), session.diagram(None).as_deref(), viewport, &Step::default(), &|_| {
+        "placeholder".to_owned()
+    })
 }
 
 /// A surface that keeps only the texts.

@@ -2,7 +2,7 @@
 
 use crate::interruptions::act;
 use consistory_kernel::{MS, Time};
-use consistory_scene::figure::{Figure, Variant, Viewport};
+use consistory_scene::figure::{Figure, Step, Variant, Viewport};
 use consistory_scene::{Arg, Text, Tone};
 use consistory_session::comparison::{self, ComparisonRun, Measurement, ResultRow, comparisons};
 use consistory_session::words::{Language, sentence};
@@ -100,8 +100,13 @@ fn every_pane_shows_its_figure_on_one_scale() {
             run.apply(Command::Seek { to: line.time }).expect("a time");
             for (entry, viewport) in run.entries().iter().flat_map(|entry| [(entry, roomy), (entry, least)]) {
                 let session = entry.session.borrow();
-                let figure =
-                    Figure::compact(&session.scene(), session.diagram(None).as_deref(), viewport, "", &english);
+                let figure = Figure::compact(
+                    &session.scene(),
+                    session.diagram(None).as_deref(),
+                    viewport,
+                    &Step::default(),
+                    &english,
+                );
                 let mut defects = figure.defects();
                 if figure.items().any(|item| item.key == "note") {
                     defects.push("only cards".to_owned());
@@ -209,7 +214,7 @@ fn small_views_have_legible_cards_that_do_not_overlap() {
             bundled(item.id).entries().iter().flat_map(|entry| views.map(|view| (entry, view)))
         {
             let scene = entry.session.borrow().scene();
-            let figure = Figure::compact(&scene, None, Viewport::new(width, height), "", &english);
+            let figure = Figure::compact(&scene, None, Viewport::new(width, height), &Step::default(), &english);
             let context = format!("{} in {width} × {height}", english(&entry.name));
             assert_eq!(figure.defects(), [""; 0], "{context}");
             assert!(matches!(figure.layout.variant, Variant::Heading | Variant::Name), "{context}");
@@ -224,7 +229,8 @@ fn a_small_view_has_the_diagram_only_if_it_fits() {
     let has_diagram = |width, height| {
         let scene = session.scene();
         let diagram = session.diagram(None);
-        let figure = Figure::compact(&scene, diagram.as_deref(), Viewport::new(width, height), "", &english);
+        let figure =
+            Figure::compact(&scene, diagram.as_deref(), Viewport::new(width, height), &Step::default(), &english);
         assert!(figure.layout.height <= height + 0.5, "it scrolls");
         assert_eq!(figure.defects(), [""; 0], "{width} × {height}");
         // Cards alone still have the note and the callouts.

@@ -6,7 +6,7 @@ use crate::{english, lesson};
 use consistory_course::essay::{Column, Part};
 use consistory_course::{Clip, INCIDENTS, LESSONS, Step, WORDS};
 use consistory_sampling as sampling;
-use consistory_scene::figure::Figure;
+use consistory_scene::figure::{self, Figure};
 use consistory_session::words::{Language, sentence_with};
 use consistory_session::{LiveRun, Session};
 
@@ -52,8 +52,13 @@ fn the_captions_of_the_outcomes_are_not_truncated() {
                 let translate = |text: &_| sentence_with(language, &WORDS, text, &|id| run.names().name(id));
                 for column in Column::ALL {
                     let diagram = run.diagram(None);
-                    let figure =
-                        Figure::new(&run.scene(), diagram.as_deref(), column.viewport_of(step), "", &translate);
+                    let figure = Figure::new(
+                        &run.scene(),
+                        diagram.as_deref(),
+                        column.viewport_of(step),
+                        &figure::Step::default(),
+                        &translate,
+                    );
                     let note = figure.drawing.items.iter().find(|item| item.key == "note");
                     // A caption has a title (a tooltip with the whole text) only if it is truncated.
                     assert_eq!(note.and_then(|note| note.title.as_ref()), None, "{} {}", entry.id, step.id);
@@ -70,7 +75,8 @@ fn the_figure_above_a_question_does_not_say_which_version_a_transaction_sees() {
     let step = lesson.steps.iter().find(|step| step.id == "versions").expect("the step");
     let (run, _) = step.clip.open_at_end().expect("a run");
     let says_what_t2_sees = |viewport| {
-        let figure = Figure::new(&run.scene(), run.diagram(None).as_deref(), viewport, "", &english);
+        let figure =
+            Figure::new(&run.scene(), run.diagram(None).as_deref(), viewport, &figure::Step::default(), &english);
         figure.drawing.description.iter().any(|text| text == "T2 sees")
     };
     assert!(says_what_t2_sees(Column::Wide.viewport()));

@@ -4,7 +4,7 @@
 use crate::english;
 use crate::raft_state::walkthrough;
 use consistory_programs::{LogFile, LoggedRun, RaftLogs};
-use consistory_scene::figure::{Figure, Viewport};
+use consistory_scene::figure::{Figure, Step, Viewport};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -177,7 +177,8 @@ fn the_commit_line_includes_the_entry_that_the_verdict_calls_committed() {
         assert!(english(&logs.runs[0].violation().unwrap().text).contains("committed entry 2"));
         let session = logs.runs[0].open().unwrap().session;
         let viewport = Viewport::new(900.0, 600.0);
-        let figure = Figure::new(&session.scene(), session.diagram(None).as_deref(), viewport, "", &english);
+        let figure =
+            Figure::new(&session.scene(), session.diagram(None).as_deref(), viewport, &Step::default(), &english);
         let lines = figure.items().filter(|item| item.key.starts_with("boundary/")).flat_map(|item| &item.texts);
         let labels: String = lines.map(|line| line.text.as_str()).collect();
         assert_eq!(labels, "← commit index 2");

@@ -5,7 +5,7 @@ use consistory_kernel::ProcessId;
 use consistory_programs::{
     Address, Engine, EngineLimits, Inspection, Interpreter, QuickJs, Script, Stop, Test, Workload,
 };
-use consistory_scene::figure::{Figure, Viewport};
+use consistory_scene::figure::{Figure, Step, Viewport};
 use consistory_session::words::Language;
 use consistory_session::{Command, EditCommand, Selection, Session};
 use std::cell::Cell;
@@ -206,7 +206,8 @@ fn a_cluster_of_medium_size_fits_a_phone_with_the_state_of_each_node() {
     for (nodes, width, height) in [(10, 360.0, 379.0), (25, 360.0, 379.0), (49, 390.0, 570.0)] {
         let session = run(&source, &format!("node-count={nodes}"), 200);
         let viewport = Viewport::new(width, height).without_note().without_buttons();
-        let figure = Figure::new(&session.scene(), session.diagram(None).as_deref(), viewport, "", &english);
+        let figure =
+            Figure::new(&session.scene(), session.diagram(None).as_deref(), viewport, &Step::default(), &english);
         assert_eq!(figure.defects(), [""; 0], "{nodes} nodes");
         assert!(figure.layout.height <= height + 0.5, "{nodes} nodes scroll");
         let counts = figure.items().flat_map(|item| &item.texts).filter(|line| line.text == "17");

@@ -194,7 +194,7 @@ impl Snapshot {
     /// Lays out the snapshot exactly as the page does in a view of this size.
     pub fn figure(&self, viewport: Viewport, wording: &Wording<'_>) -> Figure {
         // A viewport is *shared* if the picture has several views, as in a comparison. It then gets the compact layout.
-        let arrange = if viewport.is_shared() { Figure::compact_at_step } else { Figure::at_step };
+        let arrange = if viewport.is_shared() { Figure::compact } else { Figure::new };
         arrange(&self.scene, self.diagram.as_deref(), viewport, &self.step(wording), wording.sentence)
     }
 

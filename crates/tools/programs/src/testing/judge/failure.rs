@@ -19,7 +19,7 @@ const RESULT_MAX: usize = 300;
 const VALUE_MAX: usize = 200;
 
 /// Why a run did not pass.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Failure {
     /// What went wrong.
     pub text: Text,
@@ -96,24 +96,7 @@ impl Failure {
     }
 
     pub(super) fn new(text: Text) -> Self {
-        Self {
-            text,
-            anomaly: None,
-            details: Vec::new(),
-            at: None,
-            line: None,
-            logs: Vec::new(),
-            is_undecided: false,
-            time_allowed: None,
-            cause_id: None,
-            involved_call_times: Vec::new(),
-            explaining_message_at: None,
-            focus: None,
-            missing: None,
-            strictness_key: None,
-            raft_steps: Vec::new(),
-            raft_states: Vec::new(),
-        }
+        Self { text, ..Self::default() }
     }
 
     pub(super) fn undecided() -> Self {

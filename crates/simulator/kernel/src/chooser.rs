@@ -33,26 +33,14 @@ pub struct ScriptedChoice {
     pub option: u32,
 }
 
-/// A protocol choice that is waiting for the user's input.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PendingChoice {
-    /// The node that makes the choice.
-    pub process: ProcessId,
-    /// The key that identifies the choice.
-    pub key: &'static str,
-    /// The number of options.
-    pub options: u32,
-}
-
 #[derive(Clone, Debug)]
 enum Mode {
     Seeded,
     Recording(Vec<u64>),
     Tape { values: Rc<[u64]>, next: usize, diverged: bool },
-    Human { pending: Option<PendingChoice> },
 }
 
-/// Makes every nondeterministic decision of a run: from a seed, a recorded tape, a script, or the user's input.
+/// Makes every nondeterministic decision of a run: from a seed, a recorded tape or a script.
 #[derive(Clone, Debug)]
 pub struct Chooser {
     streams: [Pcg32; 5],
@@ -89,14 +77,6 @@ impl Chooser {
         Self { scripted_choices: choices, ..Self::seeded(seed) }
     }
 
-    /// Creates a chooser that leaves protocol choices to the user.
-    ///
-    /// A choice that is not in `answers` provisionally takes the first option. [`Chooser::pending_choice`] then returns
-    /// it, and the step is not final until it has been answered.
-    pub fn human(seed: u64, answers: Vec<ScriptedChoice>) -> Self {
-        Self { scripted_choices: answers, mode: Mode::Human { pending: None }, ..Self::seeded(seed) }
-    }
-
     /// Returns a uniformly distributed number in `low..=high`.
     #[inline]
     pub fn range(&mut self, purpose: Purpose, low: u64, high: u64) -> u64 {
@@ -130,11 +110,6 @@ impl Chooser {
         if let Some(position) = position {
             return self.scripted_choices.remove(position).option.min(options.saturating_sub(1));
         }
-        if let Mode::Human { pending } = &mut self.mode {
-            // Keep only the step's first choice: its later choices may depend on the answer.
-            pending.get_or_insert(PendingChoice { process, key, options });
-            return 0;
-        }
         let drawn = self.range(Purpose::Protocol, 0, u64::from(options.max(1)) - 1);
         u32::try_from(drawn).unwrap_or(0)
     }
@@ -142,7 +117,6 @@ impl Chooser {
     /// Adds a scripted choice, which takes precedence in every mode.
     pub fn answer(&mut self, choice: ScriptedChoice) {
         self.scripted_choices.push(choice);
-        self.begin_step();
     }
 
     /// Replaces the streams with those of another seed.
@@ -150,31 +124,11 @@ impl Chooser {
         self.streams = Self::seeded(seed).streams;
     }
 
-    /// Clears the pending choice of the previous step.
-    pub(crate) fn begin_step(&mut self) {
-        if let Mode::Human { pending } = &mut self.mode {
-            *pending = None;
-        }
-    }
-
-    /// Returns whether the user makes the protocol's choices.
-    pub(crate) fn is_human(&self) -> bool {
-        matches!(self.mode, Mode::Human { .. })
-    }
-
-    /// Returns the choice that the user must make before the last step is final.
-    pub(crate) fn pending_choice(&self) -> Option<PendingChoice> {
-        match self.mode {
-            Mode::Human { pending } => pending,
-            Mode::Seeded | Mode::Recording(_) | Mode::Tape { .. } => None,
-        }
-    }
-
     /// Returns every draw so far, or `None` unless the chooser was created by [`Chooser::recording`].
     pub fn into_tape(self) -> Option<Rc<[u64]>> {
         match self.mode {
             Mode::Recording(values) => Some(values.into()),
-            Mode::Seeded | Mode::Tape { .. } | Mode::Human { .. } => None,
+            Mode::Seeded | Mode::Tape { .. } => None,
         }
     }
 
@@ -187,7 +141,7 @@ impl Chooser {
     fn next_value(&mut self, purpose: Purpose, draw: impl FnOnce(&mut Pcg32) -> u64) -> u64 {
         let stream = &mut self.streams[purpose as usize];
         match &mut self.mode {
-            Mode::Seeded | Mode::Human { .. } => draw(stream),
+            Mode::Seeded => draw(stream),
             Mode::Recording(values) => {
                 let value = draw(stream);
                 values.push(value);
@@ -230,8 +184,8 @@ fn below(stream: &mut Pcg32, bound: u64) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use super::{Chooser, Purpose, ScriptedChoice};
-    use crate::{PPM, ProcessId};
+    use super::{Chooser, Purpose};
+    use crate::PPM;
 
     #[test]
     fn streams_do_not_shift_each_other() {
@@ -265,17 +219,5 @@ mod tests {
         assert!((1_850..2_150).contains(&hits), "{hits} of 100000 at 2 %");
         assert!(!chooser.chance(Purpose::Network, 0));
         assert!(chooser.chance(Purpose::Network, PPM));
-    }
-
-    #[test]
-    fn an_answer_resolves_the_pending_choice() {
-        let node = ProcessId(2);
-        let mut chooser = Chooser::human(1, Vec::new());
-        assert_eq!(chooser.option(node, "target", 3), 0);
-        let question = chooser.pending_choice().expect("no choice was scripted");
-        assert_eq!((question.process, question.key, question.options), (node, "target", 3));
-        chooser.answer(ScriptedChoice { process: node, key: "target", option: 2 });
-        assert!(chooser.pending_choice().is_none());
-        assert_eq!(chooser.option(node, "target", 3), 2);
     }
 }

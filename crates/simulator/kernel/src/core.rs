@@ -197,7 +197,6 @@ impl Core {
     /// Counts a step at the current time and folds it into the digest.
     #[inline]
     pub(crate) fn count_step(&mut self, kind: u8, actor: ProcessId, item: u32) {
-        self.chooser.begin_step();
         self.last = if self.last.0 == self.time { (self.time, self.last.1 + 1) } else { (self.time, 1) };
         self.digest.word(self.time);
         self.digest.word(u64::from(kind) << 48 | u64::from(actor.0) << 32 | u64::from(item));

@@ -124,7 +124,7 @@ impl<P: Protocol> Cx<'_, P> {
 
     /// Makes a nondeterministic choice and returns an option in `0..options`.
     ///
-    /// The choice is random unless a script or the user supplies it; they identify it by `key`.
+    /// The choice is random unless a script supplies it for `key`.
     pub fn choose(&mut self, key: &'static str, options: u32) -> u32 {
         self.journal.drawn(self.core.chooser.option(self.me, key, options))
     }

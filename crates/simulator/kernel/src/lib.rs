@@ -115,7 +115,7 @@ mod world;
 
 pub use byzantine::{Behaviour, ByzantineFault, ByzantineModel};
 pub use capabilities::{ClientRules, Membership};
-pub use chooser::{Chooser, PendingChoice, Purpose, ScriptedChoice};
+pub use chooser::{Chooser, Purpose, ScriptedChoice};
 pub use chunks::Chunks;
 pub use client::{ClientPolicy, ClientState, Outcome, PendingOperation};
 pub use core::{Counters, Limit, Limits, Violation};

@@ -13,9 +13,7 @@ pub use schedule::Attempt;
 pub use tracing::Rerun;
 
 use crate::journal::{Journal, StepKind};
-use crate::{
-    AnyWorld, Chooser, Edit, EditError, Moment, PendingChoice, Protocol, Setup, SetupError, StepId, Time, World,
-};
+use crate::{AnyWorld, Edit, EditError, Moment, Protocol, Setup, SetupError, StepId, Time, World};
 use keyframes::{BUDGET, INTERVAL, INTERVAL_PER_NODE};
 use schedule::Schedule;
 
@@ -32,8 +30,6 @@ pub struct Timeline {
     interval: u32,
     budget: u64,
     keyframe_bytes: u64,
-    /// The choice that the user must make before the tip can advance.
-    pending_choice: Option<PendingChoice>,
 }
 
 struct Branch {
@@ -73,21 +69,15 @@ struct Recorded {
 impl Timeline {
     /// Starts a run with a chooser seeded from the setup.
     pub fn new<P: Protocol>(setup: &Setup<P>) -> Result<Self, SetupError> {
-        Self::with_chooser(setup, Chooser::seeded(setup.seed))
+        let mut journal = Journal::from_step(StepId(0));
+        let tip = World::new(setup, &mut journal)?;
+        Ok(Self::from_world(tip.into_any(), journal))
     }
 
     /// Starts a run that initially takes a keyframe every `interval` steps, and thins them out once their estimated
     /// size exceeds `budget` bytes. These settings affect only the speed of seeking.
     pub fn with_budget<P: Protocol>(setup: &Setup<P>, interval: u32, budget: usize) -> Result<Self, SetupError> {
         Ok(Self { interval: interval.max(1), budget: budget as u64, ..Self::new(setup)? })
-    }
-
-    /// Starts a run with the given chooser. With [`Chooser::human`], the run stops before each step that makes a
-    /// choice, until an [`Edit::Answer`] resolves [`Timeline::pending_choice`].
-    pub fn with_chooser<P: Protocol>(setup: &Setup<P>, chooser: Chooser) -> Result<Self, SetupError> {
-        let mut journal = Journal::from_step(StepId(0));
-        let tip = World::with_chooser(setup, chooser, &mut journal)?;
-        Ok(Self::from_world(tip.into_any(), journal))
     }
 
     /// Starts a run from a world whose nodes have just booted, and the journal of those boots.
@@ -101,7 +91,6 @@ impl Timeline {
             interval,
             budget: BUDGET,
             keyframe_bytes,
-            pending_choice: None,
         }
     }
 
@@ -175,7 +164,6 @@ impl Timeline {
         self.current = branch;
         let steps = self.steps_before(branch, Moment::after(time));
         self.cursor = None;
-        self.pending_choice = None;
         self.move_cursor(steps, time);
         true
     }
@@ -191,16 +179,13 @@ impl Timeline {
                 self.fork(cursor);
             }
         }
-        self.branch_mut().apply(edit)?;
-        self.pending_choice = None;
-        Ok(())
+        self.branch_mut().apply(edit)
     }
 
     /// Starts a branch at the cursor, without an edit.
     pub fn branch_off(&mut self) {
         let cursor = self.cursor.take().unwrap_or_else(|| self.tip().clone());
         self.fork(cursor);
-        self.pending_choice = None;
     }
 
     fn fork(&mut self, cursor: AnyWorld) {
@@ -279,13 +264,6 @@ impl Timeline {
 
     /// Simulates one more event at the tip, and takes a keyframe if one is due.
     fn extend_one(&mut self) -> bool {
-        if self.tip().is_interactive() {
-            let mut trial = self.tip().clone();
-            if trial.step(&mut Journal::disabled()) && trial.pending_choice().is_some() {
-                self.pending_choice = trial.pending_choice();
-                return false;
-            }
-        }
         let branch = self.branch_mut();
         if !branch.tip.step(&mut branch.journal) {
             return false;
@@ -425,12 +403,6 @@ impl Timeline {
 
     fn branch_mut(&mut self) -> &mut Branch {
         &mut self.branches[self.current.0 as usize]
-    }
-
-    /// Returns the choice that the user must make, with an [`Edit::Answer`] at the tip, before the current branch can
-    /// advance.
-    pub fn pending_choice(&self) -> Option<PendingChoice> {
-        self.pending_choice
     }
 }
 

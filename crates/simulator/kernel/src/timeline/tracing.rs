@@ -54,8 +54,7 @@ impl Rerun<'_> {
     }
 }
 
-/// Applies the next scheduled edit if it is due, or else processes the next event. Returns `false` if there is neither,
-/// or if the step depends on a choice that the user has yet to make.
+/// Applies the next scheduled edit if it is due, or else processes the next event. Returns `false` if there is neither.
 fn step_past_tip<'a>(
     world: &mut AnyWorld,
     scheduled: &mut Peekable<impl Iterator<Item = (Moment, &'a Edit)>>,
@@ -67,5 +66,5 @@ fn step_past_tip<'a>(
             return true;
         }
     }
-    world.step(journal) && world.pending_choice().is_none()
+    world.step(journal)
 }

@@ -37,7 +37,7 @@ pub use typed::World;
 use crate::machines::{Machines, UnsyncedStep};
 use crate::{
     AnyTimer, Chooser, ClientPolicy, Evaluations, Fact, FaultSet, Moment, MonitorReport, Network, OpKind, Opaque,
-    PendingChoice, ProcessId, StepId, Time,
+    ProcessId, StepId, Time,
 };
 use core::any::Any;
 use std::rc::Rc;
@@ -310,16 +310,6 @@ impl AnyWorld {
     /// Returns whether the mutant with this index is active, that is, whether its rule is disabled.
     pub fn has_mutant(&self, mutant: u8) -> bool {
         self.core.mutants >> mutant & 1 == 1
-    }
-
-    /// Returns the choice that the user must make before the last step is final.
-    pub fn pending_choice(&self) -> Option<PendingChoice> {
-        self.core.chooser.pending_choice()
-    }
-
-    /// Returns whether the user makes the protocol's choices.
-    pub(crate) fn is_interactive(&self) -> bool {
-        self.core.chooser.is_human()
     }
 
     /// Starts counting how often the monitor evaluates and excuses each of the first `properties` properties. Clones of

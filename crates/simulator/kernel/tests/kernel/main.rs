@@ -14,7 +14,6 @@ mod determinism;
 mod effects;
 mod extensions;
 mod faults;
-mod interactive;
 mod limits;
 mod messages;
 mod network;

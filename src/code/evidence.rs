@@ -1,7 +1,6 @@
 //! Explains the verdict of a program's run: lists the events that led to it, with buttons that seek to them.
 
 use super::results::list;
-use super::state::TestOutcome;
 use super::with_code;
 use super::workspace::{Workspace, scroll_to_run};
 use crate::store::{Store, ViewChange};
@@ -144,11 +143,9 @@ pub(super) fn moment_button(store: &Store, time: Time, onclick: Callback<MouseEv
 }
 
 /// Returns a callback that opens the failed or recorded run at its failure, and then calls `proceed`.
-fn open_run_and(workspace: &Rc<Workspace>, proceed: impl Fn(&Store) + 'static) -> Callback<MouseEvent> {
+fn open_run_and(workspace: &Rc<Workspace>, proceed: impl Fn(&Store) + Copy + 'static) -> Callback<MouseEvent> {
     workspace.action(move |workspace| {
-        let Some(trial) = workspace.outcome.as_deref().and_then(TestOutcome::trial) else { return };
-        workspace.show_trial(trial);
-        proceed(&workspace.store);
+        workspace.show_trial(proceed);
         scroll_to_run();
     })
 }

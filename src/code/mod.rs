@@ -6,6 +6,7 @@ mod editor;
 mod evidence;
 mod grading;
 mod imported;
+mod job;
 mod panel;
 mod results;
 mod state;

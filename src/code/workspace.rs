@@ -1,6 +1,7 @@
 //! [`Workspace`]: connects the [`State`] of one page of the editor to the store, the editor and files.
 
 use super::bundle::{self, Bundle, Editor};
+use super::job::{Job, use_job};
 use super::state::{Event, State, TestOutcome, Wanted};
 use super::status::has_violation;
 use super::testing;
@@ -57,6 +58,8 @@ pub(super) struct Workspace {
     pub(super) draft: DraftHandle,
     /// The names and values of the options, once the user has changed one.
     options_draft: DraftHandle,
+    opening_run: Job,
+    reading_file: Job,
 }
 
 impl Deref for Workspace {
@@ -101,6 +104,8 @@ pub(super) fn use_workspace(store: &Store, address: &Rc<Address>) -> Rc<Workspac
         editor: use_state(|| None),
         draft,
         options_draft,
+        opening_run: use_job(),
+        reading_file: use_job(),
     });
     let this = workspace.clone();
     use_effect_with((), move |()| {
@@ -245,7 +250,7 @@ impl Workspace {
         self.callback(|this, files: Vec<File>| {
             let all = files.clone();
             let on_file = this.callback(move |this, picked: Picked| {
-                _ = this.ok_or_show_error(picked.and_then(|(name, bytes)| this.open_file(&name, &bytes, &all)));
+                _ = this.ok_or_show_error(picked.and_then(|(name, bytes)| this.open_file(&name, bytes, &all)));
             });
             let too_large = || SessionError::new(text!("program.recording.too-large", max = RECORDING_BYTES_MAX >> 20));
             Picker { bytes_max: RECORDING_BYTES_MAX, too_large, on_file }.read_first(&files);
@@ -253,13 +258,21 @@ impl Workspace {
     }
 
     /// Opens the first of `files`, which has this name and content.
-    fn open_file(&self, name: &str, bytes: &[u8], files: &[File]) -> Result<(), SessionError> {
-        match FileKind::of(name, bytes) {
+    fn open_file(self: &Rc<Self>, name: &str, bytes: Vec<u8>, files: &[File]) -> Result<(), SessionError> {
+        self.reading_file.restart();
+        match FileKind::of(name, &bytes) {
             Some(FileKind::Program) => {
-                let source = Script::decode(bytes)?;
+                let source = Script::decode(&bytes)?;
                 self.replace_source(|draft| draft.replace(&source));
             }
-            Some(FileKind::Recording) => self.dispatch(Event::RecordingOpened(Box::new(replay(bytes)?))),
+            Some(FileKind::Recording) => {
+                let this = self.clone();
+                self.reading_file.run(&self.store, async move { replay(&bytes).await }, move |trial| {
+                    if let Some(trial) = this.ok_or_show_error(trial) {
+                        this.dispatch(Event::RecordingOpened(Box::new(trial)));
+                    }
+                });
+            }
             Some(FileKind::Log) => open_logs(&self.store, files.to_vec()),
             None => return Err(SessionError::new(text!("workspace.unknown-file", name = plain(name)))),
         }
@@ -296,7 +309,15 @@ impl Workspace {
         self.has_run() && self.run_note().is_none()
     }
 
-    /// Hands the run to the store, or shows the error. Returns whether the run was opened.
+    /// Opens a run in slices. Then shows it or its error, and tells `proceed` whether it is shown.
+    fn open_then<F>(self: &Rc<Self>, open: impl FnOnce(Rc<Self>) -> F, proceed: impl FnOnce(&Self, bool) + 'static)
+    where
+        F: Future<Output = Result<Opened, SessionError>> + 'static,
+    {
+        let this = self.clone();
+        self.opening_run.run(&self.store, open(self.clone()), move |opened| proceed(&this, this.show(opened)));
+    }
+
     fn show(&self, opened: Result<Opened, SessionError>) -> bool {
         let Some(opened) = self.ok_or_show_error(opened) else { return false };
         let is_script = Inspection::of(opened.session.as_ref()).is_some_and(|run| run.script().is_some());
@@ -310,46 +331,43 @@ impl Workspace {
         true
     }
 
-    /// Shows a run at its failure. Selects the lost message that caused the failure, or else the wrong response, so
-    /// that the page highlights its causes and the line that sent it.
-    pub(super) fn show_trial(&self, trial: &Trial) {
-        if !self.show(trial.open()) {
-            return;
-        }
-        let loss_step = trial.explanation().loss.as_ref().and_then(|loss| loss.step);
-        let response_step = match trial.failure.as_ref().and_then(|failure| failure.at) {
-            Some((step, _)) if !has_violation(&self.store) => Some(step),
-            _ => None,
-        };
-        let step = loss_step.or(response_step);
-        self.store.update_view(ViewChange::Select(step.map(Selection::Step)));
+    fn trial(&self) -> Option<&Trial> {
+        self.outcome.as_deref().and_then(TestOutcome::trial)
     }
 
-    fn open(&self, run: &Wanted) {
-        let restart = || self.show(self.script().and_then(|script| script.open(&self.options)));
-        match run {
+    /// Shows the outcome's run at its failure, and then calls `proceed`. Selects the lost message that caused the
+    /// failure, or else the wrong response, so that the page highlights its causes and the line that sent it.
+    pub(super) fn show_trial(self: &Rc<Self>, proceed: impl FnOnce(&Store) + 'static) {
+        let Some(trial) = self.trial() else { return };
+        let loss_step = trial.explanation().loss.as_ref().and_then(|loss| loss.step);
+        let response_step = trial.failure.as_ref().and_then(|failure| failure.at).map(|(step, _)| step);
+        let open = |this: Rc<Self>| async move { this.trial().expect("a render's state is fixed").open().await };
+        self.open_then(open, move |this, is_shown| {
+            if is_shown {
+                let step = loss_step.or(response_step.filter(|_| !has_violation(&this.store)));
+                this.store.update_view(ViewChange::Select(step.map(Selection::Step)));
+                proceed(&this.store);
+            }
+        });
+    }
+
+    fn open(self: &Rc<Self>, run: &Wanted) {
+        let restart = |this: Rc<Self>| async move { this.script()?.open(&this.options).await };
+        match run.clone() {
             Wanted::Current if self.is_current() => {}
-            Wanted::Paused | Wanted::Current => {
-                restart();
-            }
-            Wanted::Replaced => {
-                restart();
-                self.store.update_view(ViewChange::Notice(NoticeKind::CodeReplaced, problem("workspace.replaced")));
-            }
-            Wanted::Playing => {
-                let is_open = restart();
-                self.store.update_view(ViewChange::Play(is_open));
+            Wanted::Paused | Wanted::Current => self.open_then(restart, |_, _| {}),
+            Wanted::Replaced => self.open_then(restart, |this, _| {
+                this.store.update_view(ViewChange::Notice(NoticeKind::CodeReplaced, problem("workspace.replaced")));
+            }),
+            Wanted::Playing => self.open_then(restart, |this, is_shown| {
+                this.store.update_view(ViewChange::Play(is_shown));
                 scroll_to_run();
-            }
+            }),
             Wanted::Shared(run) => {
-                self.show(self.script().and_then(|script| script.open_shared(&self.options, run)));
-                scroll_to_run();
+                let open = |this: Rc<Self>| async move { this.script()?.open_shared(&this.options, &run).await };
+                self.open_then(open, |_, _| scroll_to_run());
             }
-            Wanted::Outcome => {
-                if let Some(trial) = self.outcome.as_deref().and_then(TestOutcome::trial) {
-                    self.show_trial(trial);
-                }
-            }
+            Wanted::Outcome => self.show_trial(|_| {}),
         }
     }
 }

@@ -17,7 +17,7 @@ const SLOW_MS: u32 = 400;
 pub(crate) type Request = Rc<dyn Fn(&Store)>;
 
 /// Runs a task up to the first thing that it must wait for, and the rest of it in the background.
-pub(super) fn start_now(mut task: Pin<Box<dyn Future<Output = ()>>>) {
+pub(crate) fn start_now(mut task: Pin<Box<dyn Future<Output = ()>>>) {
     if task.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_pending() {
         spawn_local(task);
     }

@@ -2,6 +2,7 @@
 
 use super::Store;
 use crate::i18n;
+use crate::workers::deadline;
 use consistory_grading::Submission;
 use consistory_grading::report::Row;
 use consistory_kernel::{PlayMode, ProcessId};
@@ -174,6 +175,22 @@ pub(crate) struct GeneratedCaption {
     pub(crate) controls: Option<Html>,
 }
 
+/// Executes the slices of some work in short tasks. Returns `None` once it is no longer wanted.
+pub(crate) async fn in_short_tasks<F: Future>(work: F, is_wanted: &dyn Fn() -> bool) -> Option<F::Output> {
+    let mut work = pin!(work);
+    let mut result = None;
+    let mut is_late = deadline(TASK_MS);
+    while is_wanted() && result.is_none() {
+        result = next_slice(work.as_mut());
+        // After the last slice too, because showing the result takes a task of its own.
+        if is_late() {
+            TimeoutFuture::new(0).await;
+            is_late = deadline(TASK_MS);
+        }
+    }
+    result.filter(|_| is_wanted())
+}
+
 impl Loader {
     /// Loads the strings of a language. Returns false if the download fails.
     pub(crate) async fn load_language(self, language: Language) -> bool {
@@ -200,23 +217,12 @@ impl Loader {
         start: impl Fn() -> F,
         is_wanted: &dyn Fn() -> bool,
     ) -> Option<F::Output> {
-        let mut simulation = pin!(start());
-        let mut task_start = js_sys::Date::now();
-        while is_wanted() {
-            let result = next_slice(simulation.as_mut());
-            // After the last slice too, because showing the result takes a task of its own. The elapsed time is negative
-            // if the system's clock has been set back, hence the `abs`.
-            if (js_sys::Date::now() - task_start).abs() >= TASK_MS {
-                TimeoutFuture::new(0).await;
-                task_start = js_sys::Date::now();
-            }
-            match result {
-                Some(Err(problem)) if self.load_missing(&problem).await => simulation.set(start()),
-                Some(result) => return is_wanted().then_some(result),
-                None => {}
+        loop {
+            match in_short_tasks(start(), is_wanted).await? {
+                Err(problem) if self.load_missing(&problem).await => {}
+                result => return Some(result).filter(|_| is_wanted()),
             }
         }
-        None
     }
 
     /// Loads the missing code that has caused `problem`. Returns whether the failed call is worth repeating.

@@ -5,6 +5,7 @@ mod introduction;
 mod lines;
 mod verdict;
 
+use super::job::{Job, use_job};
 use crate::app::header::{Content, Header};
 use crate::app::stage_corner;
 use crate::browser::dropped;
@@ -21,7 +22,7 @@ use crate::ui::hooks::{Watch, use_store};
 use consistory_programs::{LogFile, LogVerdict, LoggedRun, RaftLogs};
 use consistory_scene::{Text, text};
 use consistory_session::words::args::count;
-use consistory_session::{SessionError, Topics};
+use consistory_session::{Opened, SessionError, Topics};
 use introduction::Introduction;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -51,33 +52,39 @@ pub(super) fn LogPage() -> Html {
     let title = store.word("imported.title");
     use_title(&title);
     let open_logs = use_state(|| None::<OpenLogs>);
-    let setter = open_logs.setter();
-    let show = store.callback(move |store, next: Result<OpenLogs, SessionError>| {
-        let opened = next.and_then(|next| {
-            open(store, &next.logs.runs[next.index])?;
-            Ok(next)
-        });
-        match opened {
-            Ok(next) => {
-                KEPT_LOGS.set(Some(next.clone()));
-                setter.set(Some(next));
-            }
-            Err(problem) => store.show_problem(problem),
+    let job = use_job();
+    let show = store.callback({
+        let (job, setter) = (job.clone(), open_logs.setter());
+        move |store, next: OpenLogs| {
+            let (run, setter) = (next.logs.runs[next.index].clone(), setter.clone());
+            let done = store.callback(move |store, opened| match opened {
+                Ok(opened) => {
+                    show_run(store, opened);
+                    KEPT_LOGS.set(Some(next.clone()));
+                    setter.set(Some(next.clone()));
+                }
+                Err(problem) => store.show_problem(problem),
+            });
+            job.run(store, async move { run.open().await }, move |opened| done.emit(opened));
         }
     });
     let show_kept = show.clone();
-    use_effect_with((), move |()| {
-        if let Some(kept) = KEPT_LOGS.take() {
-            show_kept.emit(Ok(kept));
+    use_effect_with((), move |()| _ = KEPT_LOGS.with_borrow(Clone::clone).map(|kept| show_kept.emit(kept)));
+    let on_read = store.callback({
+        let (job, show) = (job.clone(), show.clone());
+        move |store, files: Files| {
+            let (owned, show) = (store.clone(), show.clone());
+            job.run(store, async move { RaftLogs::read(files?).await }, move |logs| match logs {
+                Ok(logs) => {
+                    let verdict = logs.verdict();
+                    let first_worst = logs.runs.iter().position(|run| run.verdict() == verdict);
+                    show.emit(OpenLogs { logs: Rc::new(logs), index: first_worst.unwrap_or(0) });
+                }
+                Err(problem) => owned.show_problem(problem),
+            });
         }
     });
-    let on_read = show.reform(|files: Files| {
-        let logs = Rc::new(RaftLogs::read(files?)?);
-        let verdict = logs.verdict();
-        let first_worst = logs.runs.iter().position(|run| run.verdict() == verdict);
-        Ok(OpenLogs { logs, index: first_worst.unwrap_or(0) })
-    });
-    let on_files = use_reader(store, on_read.clone());
+    let on_files = use_reader(store, job.clone(), on_read.clone());
 
     let ondrop = dropped::on_drop(on_files.clone());
     let allows_several_files = true;
@@ -94,6 +101,7 @@ pub(super) fn LogPage() -> Html {
     let setter = open_logs.setter();
     let close = store.callback(move |store, _| {
         store.update_view(ViewChange::Play(false));
+        job.restart();
         KEPT_LOGS.set(None);
         setter.set(None);
     });
@@ -124,24 +132,15 @@ pub(super) fn LogPage() -> Html {
 /// Returns the callback that reads files and passes them to `on_read`. If the user has come here by dropping files on
 /// another page, those files are read as soon as this page opens.
 #[hook]
-fn use_reader(store: &Store, on_read: Callback<Files>) -> Callback<Vec<File>> {
-    // Each request to read files gets a number, and `latest` holds the newest number. The result of an older request is
-    // discarded, because the user has since chosen other files or left the page.
-    let latest = use_mut_ref(|| 0_u32);
-    let on_files = Callback::from({
-        let latest = latest.clone();
-        move |files| {
-            *latest.borrow_mut() += 1;
-            let request = *latest.borrow();
-            let latest = latest.clone();
-            let on_read = on_read.clone();
-            spawn_local(async move {
-                let files = read_all(files).await;
-                if *latest.borrow() == request {
-                    on_read.emit(files);
-                }
-            });
-        }
+fn use_reader(store: &Store, job: Job, on_read: Callback<Files>) -> Callback<Vec<File>> {
+    let on_files = Callback::from(move |files| {
+        let (token, on_read) = (job.restart(), on_read.clone());
+        spawn_local(async move {
+            let files = read_all(files).await;
+            if !token.is_cancelled() {
+                on_read.emit(files);
+            }
+        });
     });
     let store = store.clone();
     let read_dropped = on_files.clone();
@@ -150,11 +149,8 @@ fn use_reader(store: &Store, on_read: Callback<Files>) -> Callback<Vec<File>> {
         if let Some(files) = dropped::take() {
             read_dropped.emit(files);
         }
-        // When the page is left, discard any pending result, and allow edits again.
-        move || {
-            *latest.borrow_mut() += 1;
-            store.set_guard(None);
-        }
+        // When the page is left, allow edits again.
+        move || store.set_guard(None)
     });
     on_files
 }
@@ -171,23 +167,18 @@ async fn read_all(files: Vec<File>) -> Files {
 }
 
 /// Shows a run that was read from the logs. The user cannot edit such a run.
-fn open(store: &Store, run: &LoggedRun) -> Result<(), SessionError> {
+fn show_run(store: &Store, opened: Opened) {
     // A guard returns the reason for refusing an edit. This guard refuses every edit.
     let guard: Guard = Rc::new(|_, _| Some(Text::key("workspace.fixed")));
-    store.show_in_course(run.open()?);
+    store.show_in_course(opened);
     let allowed_actions = Vec::new();
     store.set_guard(Some((guard, allowed_actions)));
     // Generate captions from the run's events.
     store.edit_view(|view| view.narrated_run = Some(store.run_id()));
-    Ok(())
 }
 
 /// Renders the name of the run. If the logs contain several runs, renders a drop-down list of them instead.
-fn run_choice(
-    store: &Store,
-    OpenLogs { logs, index }: &OpenLogs,
-    show: &Callback<Result<OpenLogs, SessionError>>,
-) -> Html {
+fn run_choice(store: &Store, OpenLogs { logs, index }: &OpenLogs, show: &Callback<OpenLogs>) -> Html {
     if let [only] = &logs.runs[..] {
         return html! { <b class="log-name" translate="no">{ only.name() }</b> };
     }
@@ -195,7 +186,7 @@ fn run_choice(
     let list = logs.runs.iter().enumerate().map(|(index, run)| (index.to_string(), label(run))).collect();
     let logs = logs.clone();
     let onchange =
-        show.reform(move |event| Ok(OpenLogs { logs: logs.clone(), index: input_value(&event).parse().unwrap_or(0) }));
+        show.reform(move |event| OpenLogs { logs: logs.clone(), index: input_value(&event).parse().unwrap_or(0) });
     html! { <span class="log-name">{ choices(None, Some(store.word("log-page.test")), list, &index.to_string(), onchange) }</span> }
 }
 

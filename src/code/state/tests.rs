@@ -5,6 +5,7 @@
 
 use super::*;
 use consistory_programs::{Engine, EngineLimits, Interpreter, Stop, replay};
+use consistory_session::scenario::slices::complete;
 
 /// An engine with which every run fails.
 struct Broken;
@@ -55,7 +56,7 @@ fn start_test(state: &mut State, stages: &[Options]) -> Event {
 fn recording_opened() -> Event {
     let lines = br#"{"format":"consistory-recording","version":1}
         [0,"end"]"#;
-    Event::RecordingOpened(Box::new(replay(lines).unwrap()))
+    Event::RecordingOpened(Box::new(complete(replay(lines)).unwrap()))
 }
 
 fn options_changed() -> Event {

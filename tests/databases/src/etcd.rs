@@ -4,6 +4,7 @@
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use consistory_programs::{LogFile, LoggedRun, RaftLogs, WORDS};
 use consistory_scene::Text;
+use consistory_session::scenario::slices::complete;
 use consistory_session::words::{Language, sentence_with};
 use std::fs::{self, File};
 use std::net::TcpListener;
@@ -74,7 +75,7 @@ fn read(paths: &[PathBuf]) -> Result<LoggedRun> {
             LogFile::new(&path.to_string_lossy(), fs::read(path)?).map_err(|error| anyhow!(english(&error.text)))?,
         );
     }
-    let mut logs = RaftLogs::read(files).map_err(|error| anyhow!(english(&error.text)))?;
+    let mut logs = complete(RaftLogs::read(files)).map_err(|error| anyhow!(english(&error.text)))?;
     ensure!(logs.runs.len() == 1 && logs.lines.damaged == 0, "the logs are not read as those of one cluster");
     Ok(logs.runs.remove(0))
 }

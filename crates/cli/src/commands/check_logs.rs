@@ -12,6 +12,7 @@ use clap::Args;
 use consistory_kernel::ProcessId;
 use consistory_programs::{LogFile, LogVerdict, LoggedRun, LoggedStep, LoggedViolation, RaftLogs, SourceLine, Tenure};
 use consistory_session::SessionError;
+use consistory_session::scenario::slices::complete;
 use serde_json::{Value, json};
 
 /// The text output lists at most this many events of a run's history, the most recent ones.
@@ -62,7 +63,7 @@ fn read(paths: &[String]) -> Result<RaftLogs, CliError> {
         files.push(LogFile::new(&name, bytes).map_err(to_cli_error)?);
     }
     let _progress = Progress::spinner("checking");
-    RaftLogs::read(files).map_err(to_cli_error)
+    complete(RaftLogs::read(files)).map_err(to_cli_error)
 }
 
 fn verdict(verdict: LogVerdict) -> &'static str {

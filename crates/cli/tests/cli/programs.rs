@@ -97,10 +97,9 @@ mod shell {
         let output = test_command(&format!("--availability total --json --record {file}"), &["sh", "-c", SERVE]);
         assert_eq!(output.status, 0, "{}", output.out);
         let recording = std::fs::read_to_string(file).unwrap();
-        assert_eq!(
-            output.json()["stages"][0]["ok"],
-            consistory_programs::replay(recording.as_bytes()).unwrap().figures.ok
-        );
+        let replayed =
+            consistory_session::scenario::slices::complete(consistory_programs::replay(recording.as_bytes()));
+        assert_eq!(output.json()["stages"][0]["ok"], replayed.unwrap().figures.ok);
         assert!(!recording.contains("printf"));
     }
 

@@ -1,7 +1,10 @@
-//! The longest frame that each action of the page causes, in a short run and in one of ten minutes.
+//! The longest frame that each action of the page causes, in a short run and in one of ten minutes. The tools get
+//! an input of the usual size, and then ten times that.
 
 use crate::setup::{disable_service_worker, open_paused, raft_run};
-use consistory_browser_tests::{Browser, Engine, Key, Page, sites};
+use crate::{programs, raft_logs, sql};
+use consistory_browser_tests::{Browser, Engine, Frames, Key, Page, drop_file, sites};
+use serde_json::json;
 use std::time::Duration;
 
 /// Collects the durations of the frames that take over 50 ms.
@@ -78,7 +81,7 @@ fn measure(seconds: u32) -> Vec<(&'static str, f64)> {
     let page = open_paused(&browser, &site.address(), "");
     browser.execute(OBSERVE, &[]);
     let mut frames = Vec::new();
-    let mut record = |name, action: &dyn Fn()| {
+    let mut record = |name: &'static str, action: &dyn Fn()| {
         action();
         frames.push((name, browser.execute_async(TAKE_LONGEST, &[]).as_f64().expect("a duration")));
     };
@@ -107,11 +110,54 @@ fn measure(seconds: u32) -> Vec<(&'static str, f64)> {
     for address in PAGES {
         record(address, &|| page.set_fragment(address));
     }
-    record("#/check", &|| page.set_fragment("#/check"));
-    record("check a history", &|| {
-        browser.execute(CHECK_HISTORY, &[(seconds * 10).into()]);
-        browser.wait_for_element("#own-history:has(.verdict):not(:has(.empty))");
-    });
+    use_tools(&page, if seconds > 60 { 10 } else { 1 }, &mut record);
     page.assert_no_errors();
     frames
+}
+
+/// Gives the tools an input of `scale` times the usual size.
+fn use_tools(page: &Page<'_>, scale: usize, record: &mut dyn FnMut(&'static str, &dyn Fn())) {
+    let browser = page.browser();
+    let open = |address: &str, selector| {
+        page.set_fragment(address);
+        browser.wait_for_element(selector);
+    };
+    record("the checker", &|| open("#/check", "#own-file"));
+    record("check a history", &|| {
+        browser.execute(CHECK_HISTORY, &[json!(600 * scale)]);
+        browser.wait_for_element("#own-history:has(.verdict):not(:has(.empty))");
+    });
+    record("the SQL prompts", &|| open("#/p/isolation/two-terminals", ".prompt textarea"));
+    let script =
+        format!("{}{}T1: SELECT n FROM a WHERE id=777", sql::setup(10 * scale), sql::transactions().repeat(scale));
+    record("paste SQL", &|| _ = browser.execute_async(sql::TIME_SCRIPT, &[json!(script), json!("id=777")]));
+    record("replay SQL", &|| _ = browser.execute_async(sql::TIME_REPLAY, &[json!("Read committed")]));
+    record("the page for logs", &|| open("#/code/logs", ".log-drop"));
+    record("open logs", &|| _ = browser.execute_async(raft_logs::TIME_DROP, &[json!(raft_logs::log(10_000 * scale))]));
+    record("the editor", &|| open("#/code/lin-kv", ".program .card"));
+    record("open a program", &|| {
+        drop_file(browser, ".program-source", "node.js", &programs::read("raft.js"));
+        browser.wait_for_element(".notice");
+    });
+    record("play it", &|| {
+        browser.select("Duration*", "60");
+        browser.select("Speed*", "10×");
+        browser.wait_until("the events", || {
+            page.play();
+            Frames::record(browser, Duration::from_millis(200));
+            (page.pause().steps >= 500 * scale as u64).then_some(())
+        });
+    });
+    browser.click("tab", "Share");
+    let link = browser.value("textbox", "Link*");
+    record("the program's link", &|| open(&link[link.find('#').expect("a fragment")..], ".program-message button"));
+    record("run that link", &|| {
+        browser.call_on(".program-message button", "click()");
+        browser.wait_for_element(".program .card");
+    });
+    record("crash its node in the past", &|| {
+        browser.execute_async(programs::TIME_KEY, &[json!("PageDown")]);
+        page.click_on_card("n1", "Crash");
+        browser.execute_async(programs::TIME_KEY, &[json!("PageUp")]);
+    });
 }

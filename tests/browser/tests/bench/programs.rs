@@ -11,7 +11,7 @@ pub(crate) const TIME_KEY: &str = "const [key, done] = arguments, start = perfor
     document.querySelector('.scrubber').dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
     requestAnimationFrame(() => setTimeout(() => done(performance.now() - start)));";
 
-fn read(name: &str) -> String {
+pub(crate) fn read(name: &str) -> String {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../crates/tools/programs/tests/solutions");
     std::fs::read_to_string(format!("{folder}/{name}")).expect("the solution exists")
 }

@@ -13,7 +13,7 @@ const NODES: usize = 5;
 const ROUNDS_PER_TERM: usize = 50;
 
 /// Drops a text on the page as a log file. Returns the milliseconds until the run's figure and caption are painted.
-const TIME_DROP: &str = "const [text, done] = arguments, dataTransfer = new DataTransfer();
+pub(crate) const TIME_DROP: &str = "const [text, done] = arguments, dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([text], 'test.log'));
     const start = performance.now();
     document.querySelector('.log-drop').dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer }));
@@ -23,7 +23,7 @@ const TIME_DROP: &str = "const [text, done] = arguments, dataTransfer = new Data
 
 /// Returns the records of a correct cluster, whose nodes lead in turn. In each round, every node prints one record,
 /// the leader first. The first round of a term is its election, and each later round appends one entry.
-fn log(records: usize) -> String {
+pub(crate) fn log(records: usize) -> String {
     let line = |number: usize| {
         let round = number / NODES;
         let term = round / ROUNDS_PER_TERM + 1;

@@ -9,7 +9,7 @@ use serde_json::json;
 /// diagram has painted `marker`. The marker is a text that occurs only at the end of the SQL.
 ///
 /// An animation frame's callback runs before the frame is painted. The final `setTimeout` waits for the painting.
-const TIME_SCRIPT: &str = "const [text, marker, done] = arguments, field = document.querySelector('.prompt textarea');
+pub(crate) const TIME_SCRIPT: &str = "const [text, marker, done] = arguments, field = document.querySelector('.prompt textarea');
     field.focus();
     field.value = text;
     field.dispatchEvent(new InputEvent('input', { bubbles: true }));
@@ -30,7 +30,7 @@ const TIME_ORDERS: &str = "const done = arguments[0], start = performance.now();
 
 /// Chooses an isolation level, and returns the milliseconds until the script's replay at that level has been painted.
 /// The editor marks the level's option when it renders the results, which is after the diagram.
-const TIME_REPLAY: &str = "const [level, done] = arguments, start = performance.now();
+pub(crate) const TIME_REPLAY: &str = "const [level, done] = arguments, start = performance.now();
     const list = document.querySelector('#script-level');
     list.value = [...list.options].find((option) => option.textContent === level).value;
     list.dispatchEvent(new Event('change', { bubbles: true }));
@@ -49,7 +49,7 @@ pub(crate) fn setup(rows: usize) -> String {
 }
 
 /// Returns two transactions of six statements. Each reads the whole table, and changes a tenth of it.
-fn transactions() -> String {
+pub(crate) fn transactions() -> String {
     let transaction = |session: usize| {
         let other_session = if session == 1 { 2 } else { 1 };
         format!(

@@ -21,6 +21,7 @@ use crate::progress::Progress;
 use crate::source::read_at_most;
 use consistory_programs::{Address, Figures, Options, Script, Trial};
 use consistory_scene::Text;
+use consistory_session::scenario::slices::complete;
 use consistory_session::words::{Language, sentence_with};
 use recording::Recording;
 use report::Report;
@@ -49,7 +50,7 @@ fn test_script(file: &str, stages: &[Options]) -> Result<Report, CliError> {
     let script = script.map_err(|error| CliError::new(format!("{name}: {}", english(&error.text))))?;
     let mut test = consistory_programs::Test::new(&script, stages);
     test.advance(&|| false);
-    let link = |trial: &Trial| Some(Address::of_run(trial.open().ok()?.session.as_ref())?.to_string());
+    let link = |trial: &Trial| Some(Address::of_run(complete(trial.open()).ok()?.session.as_ref())?.to_string());
     let (passed, _) = test.progress();
     Ok(Report {
         passed,

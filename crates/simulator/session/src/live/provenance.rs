@@ -8,7 +8,7 @@ use super::walkthrough;
 use crate::gallery::GalleryItem;
 use crate::links::payload;
 use crate::scenario::parameters::Overrides;
-use crate::scenario::slices;
+use crate::scenario::{TIME_MAX, slices};
 use crate::{ErrorKind, SessionError};
 use consistory_kernel::{AnyWorld, Edit, Moment, ProcessId, StepId, Time};
 use consistory_protocol_api::{AnySetup, AnySpec, Recording};
@@ -66,8 +66,9 @@ impl LiveRun {
         }
     }
 
-    pub(crate) async fn seek_in_slices(&mut self, moment: Moment) {
-        slices::seek(&mut self.timeline, moment).await;
+    /// Moves the cursor to a moment.
+    pub async fn seek_in_slices(&mut self, moment: Moment) {
+        slices::seek(&mut self.timeline, moment.min(Moment::after(TIME_MAX))).await;
     }
 }
 

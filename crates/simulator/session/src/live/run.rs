@@ -11,7 +11,7 @@ use crate::api::EditCommand;
 use crate::gallery::GalleryItem;
 use crate::links::{arrangement, attachment};
 use crate::registry;
-use crate::scenario::{ClampedTimes, CustomText, Expectations, Narration, TIME_MAX, slices};
+use crate::scenario::{ClampedTimes, CustomText, Expectations, Narration, TIME_MAX};
 use consistory_kernel::{BranchId, Edit, Map, Moment, StepId, Time};
 use consistory_protocol_api::{AnyInspector, AnySetup, Recording};
 use consistory_scene::diagram::Arrangement;
@@ -146,7 +146,7 @@ impl LiveRun {
     /// Moves the cursor to the time in the run's URL, with a notice if no run can reach it.
     pub(crate) async fn seek_as_addressed(&mut self, moment: Moment) {
         self.origin.clamped.clamp("t", moment.time);
-        slices::seek(&mut self.timeline, moment.min(Moment::after(TIME_MAX))).await;
+        self.seek_in_slices(moment).await;
     }
 
     /// Returns the protocol's query functions if they are loaded.

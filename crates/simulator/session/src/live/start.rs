@@ -128,8 +128,8 @@ impl LiveRun {
     }
 
     /// Replays the edits and the cursor of a link's payload on a setup that a link cannot describe.
-    pub fn from_setup_and_link(setup: AnySetup, payload: &str) -> Result<Opened<Self>, SessionError> {
-        slices::complete(Self::replay_on(setup, &codec().decode(payload)?, &Overrides::default()))
+    pub async fn from_setup_and_link(setup: AnySetup, payload: &str) -> Result<Opened<Self>, SessionError> {
+        Self::replay_on(setup, &codec().decode(payload)?, &Overrides::default()).await
     }
 
     /// Starts a run whose edits are applied when they are due, on every branch. Nothing is simulated yet.

@@ -47,7 +47,12 @@ pub(crate) async fn checkpoint() {
 
 /// Ends the current slice if it is full. Call this after each event when executing events one by one.
 pub(crate) async fn after_event(world: &AnyWorld) {
-    if world.steps().0.is_multiple_of(SLICE_EVENTS) {
+    after_item(world.steps().0 as usize).await;
+}
+
+/// Does the same for other work, given the number of the item that is done, such as a line of a file.
+pub async fn after_item(number: usize) {
+    if number.is_multiple_of(SLICE_EVENTS as usize) {
         checkpoint().await;
     }
 }

@@ -10,6 +10,7 @@ use consistory_kernel::{DiskOutcome, Edit, MessageAction, Moment, ProcessId, Tim
 use consistory_protocol_api::ClientOp;
 use consistory_scene::{Text, text};
 use consistory_session::SessionError;
+use consistory_session::scenario::slices::after_item;
 use consistory_words::decode_lossy;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
@@ -151,7 +152,7 @@ pub fn is_recording(bytes: &[u8]) -> bool {
 }
 
 /// Simulates a recorded run again, and judges it.
-pub fn replay(bytes: &[u8]) -> Result<Trial, SessionError> {
+pub async fn replay(bytes: &[u8]) -> Result<Trial, SessionError> {
     if bytes.len() > RECORDING_BYTES_MAX {
         return Err(SessionError::new(text!("program.recording.too-large", max = RECORDING_BYTES_MAX >> 20)));
     }
@@ -172,6 +173,7 @@ pub fn replay(bytes: &[u8]) -> Result<Trial, SessionError> {
     for (number, line) in lines {
         let (time, entry) = serde_json::from_str(line).map_err(|_| damaged(number))?;
         entries.push(ParsedLine { number, time, entry });
+        after_item(number).await;
     }
     if !matches!(entries.last(), Some(ParsedLine { entry: Entry::End, .. })) {
         return Err(damaged(text.lines().count()));
@@ -182,10 +184,9 @@ pub fn replay(bytes: &[u8]) -> Result<Trial, SessionError> {
     let config = Config::new(Program::Processes(Rc::clone(&tape), None), options, has_services);
     for ParsedLine { number, time, entry } in entries {
         entry.add(time, &config, &mut plan, &mut tape.borrow_mut()).ok_or_else(|| damaged(number))?;
+        after_item(number).await;
     }
-    let mut execution = Execution::new(config, plan);
-    while execution.step() {}
-    let trial = execution.finish();
+    let trial = Execution::new(config, plan).complete().await;
     Ok(if version >= Version::Fifth { trial.concluded() } else { trial })
 }
 

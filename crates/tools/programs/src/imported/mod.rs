@@ -29,6 +29,7 @@ pub use tenures::Tenure;
 use crate::raft::Printed;
 use consistory_scene::{Text, text};
 use consistory_session::SessionError;
+use consistory_session::scenario::slices::complete;
 use consistory_session::words::args::count;
 use std::rc::Rc;
 
@@ -78,7 +79,7 @@ impl RaftLogs {
     }
 
     /// Reads, orders and checks the files of a cluster, or those of several tests.
-    pub fn read(mut files: Vec<LogFile>) -> Result<Self, SessionError> {
+    pub async fn read(mut files: Vec<LogFile>) -> Result<Self, SessionError> {
         if files.iter().map(LogFile::size).sum::<usize>() > Self::BYTES_MAX {
             return Err(Self::too_large());
         }
@@ -88,7 +89,8 @@ impl RaftLogs {
         for (index, file) in (0..).zip(&files) {
             wrappers::for_each_line(file, index, &mut |line| {
                 if records.read(&line)? { Ok(()) } else { etcd.read(&line) }
-            })?;
+            })
+            .await?;
             let has_records = records.end_file();
             if has_records {
                 etcd.discard_file();
@@ -106,7 +108,11 @@ impl RaftLogs {
             return Err(SessionError::new(text!("imported.empty", advice)));
         }
         let files: Rc<[LogFile]> = files.into();
-        Ok(Self { runs: drafts.into_iter().map(|draft| LoggedRun::new(draft, files.clone())).collect(), lines })
+        let mut runs = Vec::new();
+        for draft in drafts {
+            runs.push(LoggedRun::new(draft, files.clone()).await);
+        }
+        Ok(Self { runs, lines })
     }
 
     /// Returns the worst verdict on any run.
@@ -129,6 +135,6 @@ impl LogFile {
         let mut stop_at_state = |line: wrappers::Line<'_>| {
             if Printed::find(line.text).is_some() || etcd::has_state(line.text) { Err(()) } else { Ok(()) }
         };
-        wrappers::for_each_line(self, any_file_index, &mut stop_at_state).is_err()
+        complete(wrappers::for_each_line(self, any_file_index, &mut stop_at_state)).is_err()
     }
 }

@@ -18,7 +18,7 @@ use super::timestamps::Timestamp;
 use crate::options::SECOND;
 use crate::raft::{Members, Monitor, Record, Replica, Role, Vote};
 use consistory_kernel::{MS, ProcessId, Time};
-use consistory_session::scenario::TIME_MAX;
+use consistory_session::scenario::{TIME_MAX, slices};
 use std::collections::BTreeMap;
 
 /// The time between two lines that have no times.
@@ -63,14 +63,14 @@ pub(super) struct Ordered {
 }
 
 impl Ordered {
-    pub(super) fn new(draft: &Draft, nodes: u16) -> Self {
+    pub(super) async fn new(draft: &Draft, nodes: u16) -> Self {
         let elections = elections(draft);
         let zero_offsets = vec![0; nodes.into()];
-        let mut ordered = Merge::new(draft, nodes, &elections, zero_offsets).run();
+        let mut ordered = Merge::new(draft, nodes, &elections, zero_offsets).run().await;
         if ordered.skew() > NOTABLE_SKEW {
             // The second pass starts with corrected clocks, so only the first pass knows where the skew first showed.
             let Self { first_skew_place, offsets, .. } = ordered;
-            ordered = Self { first_skew_place, ..Merge::new(draft, nodes, &elections, offsets).run() };
+            ordered = Self { first_skew_place, ..Merge::new(draft, nodes, &elections, offsets).run().await };
         }
         ordered.assign_times();
         ordered
@@ -170,7 +170,7 @@ impl<'a> Merge<'a> {
         Self { draft, elections, has_times, positions, clocks: vec![None; nodes.into()], ordered }
     }
 
-    fn run(mut self) -> Ordered {
+    async fn run(mut self) -> Ordered {
         let mut tenures = Tenures::new(self.draft);
         let mut now: Option<Timestamp> = None;
         while let Some((node, event)) = self.next_event() {
@@ -199,6 +199,7 @@ impl<'a> Merge<'a> {
             // The slot holds the pause for now. `assign_times` converts the pause to a time.
             slots.push(Slot { time: pause.max(0).cast_unsigned(), node, index: self.positions[node.index()] });
             self.positions[node.index()] += 1;
+            slices::after_item(self.ordered.slots.len()).await;
         }
         Ordered { tenures: tenures.finish(&self.ordered.monitor), ..self.ordered }
     }

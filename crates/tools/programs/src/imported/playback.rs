@@ -210,7 +210,7 @@ impl Spec for Playback {
 impl LoggedRun {
     /// Opens the run as a session, with the cursor at the violation, at an end without a leader, or else at the
     /// election of the first leader. Call [`crate::register`] first.
-    pub fn open(&self) -> Result<Opened, SessionError> {
+    pub async fn open(&self) -> Result<Opened, SessionError> {
         let Self(contents) = self;
         // Each slot stands for one record, and has the record's node and its time in the run.
         let slots = &contents.ordered.slots;
@@ -225,7 +225,7 @@ impl LoggedRun {
         let mut opened = LiveRun::from_setup_and_edits(setup, Vec::new())?;
         // Seek to the end first, because the timeline shows only what has been simulated.
         let end = slots.last().map_or(0, |last| last.time);
-        opened.session.seek(Moment::after(end));
+        opened.session.seek_in_slices(Moment::after(end)).await;
         let first_election = self.tenures().first().map_or(end, |tenure| tenure.time);
         let otherwise = if self.ends_leaderless() { end } else { first_election };
         let cursor = self.violation().map_or(otherwise, |violation| violation.time);

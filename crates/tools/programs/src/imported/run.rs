@@ -129,10 +129,10 @@ impl PartialEq for LoggedRun {
 }
 
 impl LoggedRun {
-    pub(super) fn new(mut draft: Draft, files: Rc<[LogFile]>) -> Self {
+    pub(super) async fn new(mut draft: Draft, files: Rc<[LogFile]>) -> Self {
         let names = draft.number_nodes();
         draft.doubts.extend(missing_parts(&draft));
-        let ordered = Ordered::new(&draft, names.nodes());
+        let ordered = Ordered::new(&draft, names.nodes()).await;
         let is_checked = |rule: &Rule| match draft.format {
             Format::Records => ordered.monitor.coverage.checks(*rule),
             Format::Etcd => matches!(rule, Rule::ElectionSafety | Rule::OneVote),

@@ -12,6 +12,7 @@
 use super::files::{LogFile, Place, escape_invalid, restore_invalid};
 use super::timestamps::{self, Timestamp};
 use crate::raft::{Printed, first_key};
+use consistory_session::scenario::slices::after_item;
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -81,7 +82,7 @@ struct Unwrapper<'a, E> {
 }
 
 /// Calls `visit` with each line that is not blank, until it fails. `index` is the file's index, for the places.
-pub(super) fn for_each_line<E>(
+pub(super) async fn for_each_line<E>(
     file: &LogFile,
     index: u32,
     visit: &mut dyn FnMut(Line<'_>) -> Result<(), E>,
@@ -89,6 +90,7 @@ pub(super) fn for_each_line<E>(
     let mut unwrapper = Unwrapper { unfinished: BTreeMap::new(), visit };
     for (place, text) in file.lines(index) {
         unwrapper.read(Line { place, text, package: "", clock: "", loss: None }, 0)?;
+        after_item(place.number as usize).await;
     }
     while let Some(((depth, _), line)) = unwrapper.unfinished.pop_first() {
         unwrapper.finish(&line, depth)?;

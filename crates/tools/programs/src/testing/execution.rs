@@ -9,6 +9,7 @@ use crate::options::Options;
 use crate::script::FaultKind;
 use consistory_kernel::{AnyWorld, Edit, Journal, Moment, PPM, ProcessId, StepId, Time};
 use consistory_scene::{Text, text};
+use consistory_session::scenario::slices;
 use consistory_session::words::args::plain;
 use std::cell::OnceCell;
 use std::collections::VecDeque;
@@ -112,6 +113,14 @@ impl Execution {
         // Drop the driver once its schedule is over.
         self.driver.take_if(|driver| driver.react(&self.world, &self.journal, &mut self.plan));
         has_stepped
+    }
+
+    /// Executes the rest of the run in slices, and judges it.
+    pub(crate) async fn complete(mut self) -> Trial {
+        while self.step() {
+            slices::after_item(self.world.steps().0 as usize).await;
+        }
+        self.finish()
     }
 
     fn process_next(&mut self) -> bool {

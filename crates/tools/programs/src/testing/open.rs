@@ -16,20 +16,18 @@ use std::collections::BTreeSet;
 impl Script {
     /// Starts a run with the requests and faults of its seed. Scripted faults and final polls depend on what the
     /// program does, so for those it is executed once in advance.
-    pub fn open(&self, options: &Options) -> Result<Opened, SessionError> {
+    pub async fn open(&self, options: &Options) -> Result<Opened, SessionError> {
         let config = Config::of_script(self, options.clone());
         let mut plan = Plan::new(&config, 0);
         if plan.is_adaptive() {
-            let mut execution = Execution::new(config.clone(), plan);
-            while execution.step() {}
-            plan = execution.finish().executed;
+            plan = Execution::new(config.clone(), plan).complete().await.executed;
         }
         LiveRun::from_setup_and_edits(config.setup(), plan.edits).map(Opened::boxed)
     }
 
     /// Replays the run of an [`Address`](crate::Address).
-    pub fn open_shared(&self, options: &Options, run: &str) -> Result<Opened, SessionError> {
-        LiveRun::from_setup_and_link(Config::of_script(self, options.clone()).setup(), run).map(Opened::boxed)
+    pub async fn open_shared(&self, options: &Options, run: &str) -> Result<Opened, SessionError> {
+        LiveRun::from_setup_and_link(Config::of_script(self, options.clone()).setup(), run).await.map(Opened::boxed)
     }
 }
 
@@ -40,15 +38,15 @@ impl Trial {
     }
 
     /// Opens the run, with the cursor at its failure or else at its start.
-    pub fn open(&self) -> Result<Opened, SessionError> {
+    pub async fn open(&self) -> Result<Opened, SessionError> {
         let mut opened =
             LiveRun::from_setup_and_edits(self.config.setup(), self.edits_until_failure().cloned().collect())?;
         if let Some((step, time)) = self.failure.as_ref().and_then(|failure| failure.at) {
-            opened.session.seek(Moment::after(time));
+            opened.session.seek_in_slices(Moment::after(time)).await;
             opened.session.apply(Command::SeekStep { step })?;
         } else if matches!(self.config.program, Program::Processes(..)) {
             // Seek to the end first, because the timeline shows only what has been simulated.
-            opened.session.seek(Moment::after(self.executed.until));
+            opened.session.seek_in_slices(Moment::after(self.executed.until)).await;
             opened.session.seek(Moment::after(0));
         }
         Ok(opened.boxed())

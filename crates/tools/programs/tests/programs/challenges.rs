@@ -3,6 +3,7 @@
 use crate::{assert_verdict, complete, english, sampled_stages, solution, verdict};
 use consistory_programs::{CHALLENGES, Challenge, Inspection, Options, WORDS, Workload};
 use consistory_sampling as sampling;
+use consistory_session::scenario::slices;
 use consistory_session::words::Language;
 
 /// Returns a challenge's rows of `mistakes.tsv`. The columns are the challenge, the mistake's name, the correct code,
@@ -55,7 +56,7 @@ fn mistakes_are_found_shrunk_and_replayed() {
             // A rule of Raft can be broken without any request or fault.
             let needs_nothing = trial.figures.operations() == 0 && trial.faults().is_empty();
             assert!(needs_nothing || !trial.story().is_empty(), "{name} is not short enough to be listed");
-            let session = trial.open().unwrap().session;
+            let session = slices::complete(trial.open()).unwrap().session;
             assert_eq!(session.now(), time, "{name}");
             let shown = Inspection::of(session.as_ref()).unwrap().failure().map(|failure| english(&failure.text));
             // The page shows wrong responses at the cursor, but not missed goals.

@@ -2,6 +2,7 @@
 
 use crate::{assert_verdict, complete, logs, options, pairs, run, script, seek};
 use consistory_programs::Options;
+use consistory_session::scenario::slices;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns a program that responds to every request with a body.
@@ -127,7 +128,9 @@ fn nodes_are_named_as_in_maelstrom() {
         ("nodes=n1 node-count=2", "n0 n1"),
     ] {
         let mut session =
-            script("console.log(...node.ids)").open(&Options::parse(pairs(settings)).unwrap()).unwrap().session;
+            slices::complete(script("console.log(...node.ids)").open(&Options::parse(pairs(settings)).unwrap()))
+                .unwrap()
+                .session;
         seek(session.as_mut(), 1);
         assert_eq!(logs(session.as_ref())[0], expected);
     }

@@ -7,6 +7,7 @@ use crate::english;
 use crate::raft_logs::{notes, read};
 use consistory_kernel::MS;
 use consistory_programs::RaftLogs;
+use consistory_session::scenario::slices;
 use serde_json::json;
 
 /// The log of the member b2, which takes over when the leader a1 fails. Each line has its time, in seconds after 10:00
@@ -96,7 +97,7 @@ fn one_members_log_also_reveals_what_the_other_members_did() {
     assert_eq!(leaders(&logs), LEADERS);
     assert!(notes(&logs.runs[0]).contains("no lines from n1, n3"));
     consistory_programs::register();
-    let mut session = logs.runs[0].open().unwrap().session;
+    let mut session = slices::complete(logs.runs[0].open()).unwrap().session;
     let after_last_line_ms = 9_000;
     crate::seek(session.as_mut(), after_last_line_ms);
     let walkthrough = crate::raft_state::walkthrough(session.as_ref());

@@ -4,13 +4,14 @@
 use crate::{complete, english};
 use consistory_programs::{Inspection, Test, Workload};
 use consistory_session::Selection;
+use consistory_session::scenario::slices;
 use consistory_session::words::Language;
 
 /// Finds the message whose loss has made a test fail. Returns the sentence that describes the loss, and the number of
 /// the script's line that sent the message.
 fn loss(test: &Test) -> Option<(String, u32)> {
     let trial = test.failed().unwrap();
-    let session = trial.open().unwrap().session;
+    let session = slices::complete(trial.open()).unwrap().session;
     let run = Inspection::of(session.as_ref()).unwrap();
     let loss = trial.explanation().loss.as_ref()?;
     Some((english(&loss.text), run.line(Selection::Step(loss.step?)).unwrap()))

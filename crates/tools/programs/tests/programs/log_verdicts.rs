@@ -4,6 +4,7 @@
 use crate::english;
 use crate::raft_logs::{COMMITTED, expand, notes, read};
 use consistory_programs::{LogFile, LogVerdict, LoggedRun, RaftLogs};
+use consistory_session::scenario::slices;
 use serde_json::{Value, json};
 
 /// Returns a run in which node 2 stores a first entry. The others have the command `a é a é …` there.
@@ -22,7 +23,7 @@ fn split(text: &str, size: usize, wrap: &dyn Fn(&[u8], bool) -> Vec<u8>) -> Raft
             bytes.push(b'\n');
         }
     }
-    RaftLogs::read(vec![LogFile::new("test.log", bytes).unwrap()]).unwrap()
+    slices::complete(RaftLogs::read(vec![LogFile::new("test.log", bytes).unwrap()])).unwrap()
 }
 
 /// Wraps a piece for a tool that keeps the line break. A line of another stream follows.

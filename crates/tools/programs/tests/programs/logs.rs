@@ -6,6 +6,7 @@
 use crate::{complete, english, logs, options, run, script, seek, solution, verdict};
 use consistory_kernel::ProcessId;
 use consistory_programs::{Address, Challenge, Inspection, Workload};
+use consistory_session::scenario::slices;
 use consistory_session::words::Language;
 use consistory_session::{Command, EditCommand, Session};
 
@@ -94,7 +95,8 @@ fn each_anomaly_is_named_with_its_operations() {
         let failure = trial.failure.as_ref().unwrap();
         let listed = failure.details.iter().filter(|line| line.key.starts_with("program.call")).count();
         assert_eq!((failure.anomaly, listed), (Some(anomaly), operations), "{}", verdict(&test));
-        let shown = Inspection::of(trial.open().unwrap().session.as_ref()).unwrap().failure().unwrap();
+        let shown =
+            Inspection::of(slices::complete(trial.open()).unwrap().session.as_ref()).unwrap().failure().unwrap();
         assert_eq!(english(&shown.text), verdict(&test));
     }
 }
@@ -108,7 +110,7 @@ fn invented_offsets_fail_except_in_an_earlier_link_or_stage() {
 
     let link = Address::of_run(run(&source, SETTINGS, 1).as_ref()).unwrap().to_string();
     let Ok(Address::Shared { options, .. }) = Address::parse(&link.replace("version=5", "version=4")) else { panic!() };
-    let mut earlier = script(&source).open(&options).unwrap().session;
+    let mut earlier = slices::complete(script(&source).open(&options)).unwrap().session;
     seek(earlier.as_mut(), 3_000);
     assert_eq!(Inspection::of(earlier.as_ref()).unwrap().failure(), None);
 

@@ -24,6 +24,7 @@ mod workloads;
 use consistory_programs::{Challenge, Inspection, Options, QuickJs, Script, Test, WORDS};
 use consistory_sampling as sampling;
 use consistory_scene::Text;
+use consistory_session::scenario::slices;
 use consistory_session::words::{Language, sentence_with};
 use consistory_session::{Command, Session};
 use consistory_testing as _;
@@ -77,7 +78,7 @@ fn assert_verdict(source: &str, settings: &str, part: &str) {
 /// Runs a script for so many milliseconds.
 fn run(source: &str, settings: &str, milliseconds: u64) -> Box<dyn Session> {
     consistory_programs::register();
-    let mut session = script(source).open(&options(settings)).unwrap().session;
+    let mut session = slices::complete(script(source).open(&options(settings))).unwrap().session;
     seek(session.as_mut(), milliseconds);
     session
 }

@@ -6,6 +6,7 @@
 use crate::{english, options};
 use consistory_kernel::{MS, ProcessId, Time};
 use consistory_programs::{Bridge, Instruction, Output, Trial, replay};
+use consistory_session::scenario::slices;
 use serde_json::{Value, json};
 use std::ops::Range;
 
@@ -39,7 +40,7 @@ fn lagging(settings: &str, period: Range<Time>, length: Time) -> Bridge {
 
 /// Returns the verdict, and asserts that replaying the run's recording gives the same result.
 fn verdict(trial: &Trial) -> &'static str {
-    let replayed = replay(trial.recording().unwrap().as_bytes()).unwrap();
+    let replayed = slices::complete(replay(trial.recording().unwrap().as_bytes())).unwrap();
     let summary = |trial: &Trial| (trial.figures.lines(), trial.failure.as_ref().map(|failure| english(&failure.text)));
     assert_eq!(summary(&trial.clone().concluded()), summary(&replayed));
     trial.failure.as_ref().map_or("passed", |failure| if failure.is_undecided { "undecided" } else { "failed" })

@@ -4,6 +4,7 @@
 use crate::{complete, english, options, pairs, script, seek, solution, verdict};
 use consistory_programs::{Address, Challenge, Inspection, Options, Test};
 use consistory_sampling as sampling;
+use consistory_session::scenario::slices;
 use consistory_session::words::Language;
 use std::cell::Cell;
 
@@ -195,12 +196,12 @@ fn a_scripted_run_plays_and_is_shared_like_any_other() {
             .replace("if (conflict >= 0) state.log.length = previous + conflict;", "state.log.length = previous;"),
     );
     let expected = verdict(&until_failure(Test::new(&program, std::slice::from_ref(&stage))));
-    let mut played = program.open(&stage).unwrap().session;
+    let mut played = slices::complete(program.open(&stage)).unwrap().session;
     let milliseconds = 6_000;
     seek(played.as_mut(), milliseconds);
     let link = Address::of_run(played.as_ref()).unwrap().to_string();
     let Ok(Address::Shared { options, run: Some(run), .. }) = Address::parse(&link) else { panic!("{link}") };
-    for session in [played, program.open_shared(&options, &run).unwrap().session] {
+    for session in [played, slices::complete(program.open_shared(&options, &run)).unwrap().session] {
         assert_eq!(english(&Inspection::of(session.as_ref()).unwrap().failure().unwrap().text), expected);
     }
 }

@@ -5,6 +5,7 @@ use crate::english;
 use crate::raft_state::walkthrough;
 use consistory_programs::{LogFile, LoggedRun, RaftLogs};
 use consistory_scene::figure::{Figure, Step, Viewport};
+use consistory_session::scenario::slices;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -21,7 +22,7 @@ pub(crate) fn read(texts: &[&str]) -> RaftLogs {
         .iter()
         .enumerate()
         .map(|(index, text)| LogFile::new(&format!("{index}.log"), text.as_bytes().into()).unwrap());
-    RaftLogs::read(files.collect()).unwrap()
+    slices::complete(RaftLogs::read(files.collect())).unwrap()
 }
 
 pub(crate) fn notes(run: &LoggedRun) -> String {
@@ -71,7 +72,7 @@ fn rule_after_commit(script: &str) -> Option<&'static str> {
     assert_eq!(logs.lines.damaged, 0);
     let violation = logs.runs[0].violation()?;
     consistory_programs::register();
-    let session = logs.runs[0].open().unwrap().session;
+    let session = slices::complete(logs.runs[0].open()).unwrap().session;
     assert!(session.diagram(None).unwrap().recent_alert().is_some());
     // An untranslated text would show its translation key.
     assert!(!english(&violation.text).contains("reported."));
@@ -159,7 +160,7 @@ fn a_violation_has_its_steps_and_their_lines() {
     let line_before_vote = run.lines_at(vote.time).nth(1).unwrap();
     assert!(line_before_vote.text.starts_with("server 1: RequestVote"));
     consistory_programs::register();
-    let walkthrough = walkthrough(run.open().unwrap().session.as_ref());
+    let walkthrough = walkthrough(slices::complete(run.open()).unwrap().session.as_ref());
     assert!(
         walkthrough.contains("n1 votes for n2 in term 2.\nn2 becomes the leader of term 2.\n“Leader Completeness”"),
         "{walkthrough}"
@@ -175,7 +176,7 @@ fn the_commit_line_includes_the_entry_that_the_verdict_calls_committed() {
         let election = "2 candidate term=2 vote=2; 1 term=2 vote=2; 2 leader";
         let logs = read(&[&expand(&format!("{COMMITTED}; {commit}; {end_of_term}; {election}"))]);
         assert!(english(&logs.runs[0].violation().unwrap().text).contains("committed entry 2"));
-        let session = logs.runs[0].open().unwrap().session;
+        let session = slices::complete(logs.runs[0].open()).unwrap().session;
         let viewport = Viewport::new(900.0, 600.0);
         let figure =
             Figure::new(&session.scene(), session.diagram(None).as_deref(), viewport, &Step::default(), &english);
@@ -200,7 +201,7 @@ fn lines_are_read_after_other_tools_have_encoded_or_wrapped_them() {
         wrap_lines(&|line| json!({ "Action": "output", "Output": format!("{line}\n") }).to_string()),
         wrap_lines(&|line| json!({ "level": "info", "msg": line }).to_string()),
     ] {
-        let logs = RaftLogs::read(vec![LogFile::new("test.log", bytes).unwrap()]).unwrap();
+        let logs = slices::complete(RaftLogs::read(vec![LogFile::new("test.log", bytes).unwrap()])).unwrap();
         assert_eq!(logs.runs[0].violation().unwrap().line.number, 25);
     }
 }
@@ -283,7 +284,10 @@ fn damaged_lines_are_counted_and_unusable_files_refused() {
     for (bytes, expected) in
         [(&b"hello"[..], "No line has"), (gzip_header, "Unpack it"), (too_many_nodes.join("\n").as_bytes(), "25 nodes")]
     {
-        let refusal = LogFile::new("a", bytes.into()).and_then(|file| RaftLogs::read(vec![file])).err().unwrap();
+        let refusal = LogFile::new("a", bytes.into())
+            .and_then(|file| slices::complete(RaftLogs::read(vec![file])))
+            .err()
+            .unwrap();
         assert!(english(&refusal.text).contains(expected), "{expected}");
     }
 }
@@ -312,7 +316,7 @@ fn extreme_values_open_without_a_panic() {
             let mut changed = records.clone();
             changed.iter_mut().step_by(period).for_each(|record| record[field] = value.clone());
             let logs = read(&[&changed.iter().map(|record| record.to_string() + "\n").collect::<String>()]);
-            assert!(logs.runs[0].open().unwrap().session.diagram(None).is_some(), "{field}: {value}");
+            assert!(slices::complete(logs.runs[0].open()).unwrap().session.diagram(None).is_some(), "{field}: {value}");
         }
     }
 }

@@ -6,6 +6,7 @@ use consistory_kernel::ProcessId;
 use consistory_programs::{Bridge, Figures, Inspection, Output, WORDS, replay};
 use consistory_session::Session;
 use consistory_session::narration::steps_until;
+use consistory_session::scenario::slices;
 use consistory_session::words::{Language, sentence_with};
 
 const CLUSTER: &str = "workload=lin-kv node-count=3 time-limit=2 availability=0";
@@ -41,7 +42,7 @@ fn a_violation_names_the_faulty_handler_and_the_steps_that_led_to_it() {
     );
 
     consistory_programs::register();
-    let session = trial.open().unwrap().session;
+    let session = slices::complete(trial.open()).unwrap().session;
     assert!(walkthrough(session.as_ref()).contains("“Commit by a majority” violated"));
     assert!(session.diagram(None).unwrap().recent_alert().is_some());
 }
@@ -130,12 +131,15 @@ fn the_records_of_processes_are_checked_and_recorded() {
         bridge.receive(10, ProcessId(node), Output::Stderr(line));
     }
     let (trial, recording) = bridge.finish();
-    let replayed = replay(recording.as_bytes()).unwrap();
+    let replayed = slices::complete(replay(recording.as_bytes())).unwrap();
     for trial in [&trial, &replayed] {
         assert!(english(&trial.failure.as_ref().unwrap().text).ends_with("n0 and n1 both lead term 1."));
     }
     consistory_programs::register();
-    assert!(walkthrough(replayed.open().unwrap().session.as_ref()).contains("n1 becomes the leader of term 1"));
+    assert!(
+        walkthrough(slices::complete(replayed.open()).unwrap().session.as_ref())
+            .contains("n1 becomes the leader of term 1")
+    );
 }
 
 #[test]

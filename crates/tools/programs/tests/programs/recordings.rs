@@ -3,6 +3,7 @@
 use crate::{english, logs, options, seek};
 use consistory_kernel::ProcessId;
 use consistory_programs::{Bridge, Instruction, Output, Trial, is_recording, replay};
+use consistory_session::scenario::slices;
 use serde_json::{Value, json};
 
 /// Records nodes that forward each request unchanged to n0, which responds. The response with the number `wrong`,
@@ -39,10 +40,10 @@ fn a_replay_has_the_same_deliveries_operations_and_latencies() {
         // These nodes forward to n0, so a partition makes their requests fail.
         let faults = "nemesis=partition,kill nemesis-interval=0.1 client-timeout=0.1 availability=0";
         let (live, recording, requests) = record(&format!("node-count=3 rate=500 {faults} {network}"), 0);
-        let mut replayed = replay(recording.as_bytes()).unwrap();
+        let mut replayed = slices::complete(replay(recording.as_bytes())).unwrap();
         assert!(live.figures.ok > 100 && live.figures.unknown > 5, "{:?}", live.figures.lines());
         // The figures follow from the recorded output alone, so also check that the replay delivers the same messages.
-        let mut session = replayed.open().unwrap().session;
+        let mut session = slices::complete(replayed.open()).unwrap().session;
         seek(session.as_mut(), 10_000);
         assert_eq!(session.counters().delivered, requests + live.figures.ok, "{network}");
         replayed.figures.events = live.figures.events;
@@ -73,7 +74,7 @@ fn a_replay_has_the_same_scripted_faults() {
             bridge.receive(now, ProcessId(from), Output::Stdout(message.to_string()));
         }
         let (live, recording) = bridge.finish();
-        let replayed = replay(recording.as_bytes()).unwrap();
+        let replayed = slices::complete(replay(recording.as_bytes())).unwrap();
         assert!(recording.contains(last_fault) && !live.story().is_empty(), "{recording}");
         assert_eq!(replayed.story(), live.story());
         assert_eq!(replayed.failure.unwrap().text, live.failure.unwrap().text);
@@ -88,8 +89,8 @@ fn a_replay_opens_at_the_failure_in_any_encoding() {
         [recording.into_bytes(), windows.encode_utf16().flat_map(u16::to_le_bytes).collect(), windows.into_bytes()]
     {
         assert!(is_recording(&bytes));
-        let replayed = replay(&bytes).unwrap();
-        assert_eq!(logs(replayed.open().unwrap().session.as_ref()).last().unwrap(), "response 7");
+        let replayed = slices::complete(replay(&bytes)).unwrap();
+        assert_eq!(logs(slices::complete(replayed.open()).unwrap().session.as_ref()).last().unwrap(), "response 7");
         assert_eq!(replayed.failure.unwrap().text, live.failure.as_ref().unwrap().text);
     }
 }
@@ -106,7 +107,7 @@ fn a_damaged_recording_is_refused() {
         (recording.replace("\"version\":3", "\"version\":4"), "newer version"),
         (recording.replace("\"rate\"", "\"bin\""), "no option “bin”"),
     ] {
-        let error = english(&replay(text.as_bytes()).err().unwrap().text);
+        let error = english(&slices::complete(replay(text.as_bytes())).err().unwrap().text);
         assert!(error.contains(expected), "{error}");
     }
 }

@@ -6,6 +6,7 @@
 use crate::{complete, english, script, seek, solution, verdict};
 use consistory_programs::{Address, Challenge, Inspection, Options, replay};
 use consistory_session::Session;
+use consistory_session::scenario::slices;
 
 /// A link from the first version, to a faulty `broadcast` program.
 const BROADCAST: &str = include_str!("../data/broadcast-937eec26.link");
@@ -45,7 +46,7 @@ fn outcome(session: &mut dyn Session, milliseconds: u64) -> String {
 #[test]
 fn a_link_keeps_its_stored_run() {
     let Shared { options, source, run } = parse(BROADCAST);
-    let mut opened = script(&source).open_shared(&options, &run).unwrap();
+    let mut opened = slices::complete(script(&source).open_shared(&options, &run)).unwrap();
     assert_eq!(opened.notice, None);
     assert_eq!(outcome(opened.session.as_mut(), 20_000), BROADCAST_OUTCOME);
 }
@@ -56,7 +57,7 @@ fn a_link_without_a_stored_run_regenerates_the_same_run() {
     let outcomes = [(BROADCAST, 20_000), (RAFT, 2_000)].map(|(link, milliseconds)| {
         let link = link.replace(&format!("&run={}", parse(link).run), "");
         let Ok(Address::Shared { options, source, run: None }) = Address::parse(&link) else { panic!("{link}") };
-        outcome(script(&source).open(&options).unwrap().session.as_mut(), milliseconds)
+        outcome(slices::complete(script(&source).open(&options)).unwrap().session.as_mut(), milliseconds)
     });
     assert_eq!(outcomes, [BROADCAST_OUTCOME, RAFT_OUTCOME]);
 }
@@ -64,7 +65,7 @@ fn a_link_without_a_stored_run_regenerates_the_same_run() {
 #[test]
 fn a_link_of_the_third_version_keeps_its_stored_run() {
     let Shared { options, source, run } = parse(THIRD_VERSION);
-    let mut opened = script(&source).open_shared(&options, &run).unwrap();
+    let mut opened = slices::complete(script(&source).open_shared(&options, &run)).unwrap();
     assert_eq!(opened.notice, None);
     assert_eq!(outcome(opened.session.as_mut(), 20_000), THIRD_VERSION_OUTCOME);
 }
@@ -72,7 +73,7 @@ fn a_link_of_the_third_version_keeps_its_stored_run() {
 #[test]
 fn a_link_of_the_fourth_version_keeps_its_stored_run() {
     let Shared { options, source, run } = parse(include_str!("../data/broadcast-e1743d4a.link"));
-    let mut opened = script(&source).open_shared(&options, &run).unwrap();
+    let mut opened = slices::complete(script(&source).open_shared(&options, &run)).unwrap();
     assert_eq!(opened.notice, None);
     assert_eq!(outcome(opened.session.as_mut(), 20_000), FOURTH_VERSION_OUTCOME);
 }
@@ -81,7 +82,7 @@ fn a_link_of_the_fourth_version_keeps_its_stored_run() {
 fn links_of_later_versions_regenerate_the_same_run_from_the_seed() {
     let outcomes = ["version=2", "version=3"].map(|version| {
         let Shared { options, source, .. } = parse(&THIRD_VERSION.replace("version=3", version));
-        outcome(script(&source).open(&options).unwrap().session.as_mut(), 20_000)
+        outcome(slices::complete(script(&source).open(&options)).unwrap().session.as_mut(), 20_000)
     });
     assert_eq!(outcomes, [THIRD_VERSION_OUTCOME; 2]);
 }
@@ -91,7 +92,7 @@ fn a_link_keeps_its_rules_when_it_is_changed_and_shared_again() {
     let Shared { options, source, .. } = parse(BROADCAST);
     // Change the seed, and change it back.
     let restored = options.with("seed", "2").unwrap().with("seed", "1").unwrap();
-    let session = script(&source).open(&restored).unwrap().session;
+    let session = slices::complete(script(&source).open(&restored)).unwrap().session;
     assert_eq!(parse(&Address::of_run(session.as_ref()).unwrap().to_string()).options, options);
 }
 
@@ -109,7 +110,8 @@ fn a_link_belongs_to_its_challenge_and_is_tested_by_the_latest_rules() {
 #[test]
 fn a_link_keeps_its_memory_limit() {
     // The script allocates 33 MiB, which is more than the link's version allows.
-    let mut session = script("new Uint8Array(33 << 20)").open(&parse(BROADCAST).options).unwrap().session;
+    let mut session =
+        slices::complete(script("new Uint8Array(33 << 20)").open(&parse(BROADCAST).options)).unwrap().session;
     let outcome = outcome(session.as_mut(), 1);
     assert!(outcome.contains("more than 32 MB"), "{outcome}");
 }
@@ -122,33 +124,34 @@ fn a_link_keeps_its_errors() {
         ("node.reply(request, { type: 'error' })", "an integer as “code”"),
     ] {
         let source = format!("node.on('broadcast', (request) => {statement})");
-        let outcome = outcome(script(&source).open(&parse(BROADCAST).options).unwrap().session.as_mut(), 1_000);
+        let outcome =
+            outcome(slices::complete(script(&source).open(&parse(BROADCAST).options)).unwrap().session.as_mut(), 1_000);
         assert!(outcome.contains(expected), "{outcome}");
     }
 }
 
 #[test]
 fn a_recording_keeps_its_run() {
-    let trial = replay(include_bytes!("../data/recording-937eec26.jsonl")).unwrap();
+    let trial = slices::complete(replay(include_bytes!("../data/recording-937eec26.jsonl"))).unwrap();
     assert_eq!(trial.figures.ok, 12, "the number of successful operations");
     assert_eq!(trial.failure, None);
-    assert_eq!(outcome(trial.open().unwrap().session.as_mut(), 2_000), "343f8e4c04c3801f passed");
+    assert_eq!(outcome(slices::complete(trial.open()).unwrap().session.as_mut(), 2_000), "343f8e4c04c3801f passed");
 }
 
 #[test]
 fn a_recording_of_the_second_version_keeps_its_run() {
-    let trial = replay(include_bytes!("../data/recording-a06be81e.jsonl")).unwrap();
+    let trial = slices::complete(replay(include_bytes!("../data/recording-a06be81e.jsonl"))).unwrap();
     assert_eq!(trial.figures.ok, 22, "the number of successful operations");
     assert_eq!(trial.failure, None);
-    assert_eq!(outcome(trial.open().unwrap().session.as_mut(), 2_000), "3d928c7547683c44 passed");
+    assert_eq!(outcome(slices::complete(trial.open()).unwrap().session.as_mut(), 2_000), "3d928c7547683c44 passed");
 }
 
 #[test]
 fn a_recording_of_the_echo_starter_keeps_its_run() {
-    let trial = replay(include_bytes!("../data/recording-e1743d4a.jsonl")).unwrap();
+    let trial = slices::complete(replay(include_bytes!("../data/recording-e1743d4a.jsonl"))).unwrap();
     assert_eq!(trial.figures.ok, 13, "the number of successful operations");
     assert_eq!(trial.failure, None);
-    assert_eq!(outcome(trial.open().unwrap().session.as_mut(), 2_000), "467cc108d4fe258d passed");
+    assert_eq!(outcome(slices::complete(trial.open()).unwrap().session.as_mut(), 2_000), "467cc108d4fe258d passed");
 }
 
 /// A roaming client sends each request to a random node. Before version 4, clients always roamed if there were fewer
@@ -157,7 +160,8 @@ fn a_recording_of_the_echo_starter_keeps_its_run() {
 fn clients_of_an_old_link_still_roam_by_default() {
     let Shared { options, source, .. } = parse(THIRD_VERSION);
     let options = options.with("concurrency", "1").unwrap();
-    let outcome_with = |options: &Options| outcome(script(&source).open(options).unwrap().session.as_mut(), 20_000);
+    let outcome_with =
+        |options: &Options| outcome(slices::complete(script(&source).open(options)).unwrap().session.as_mut(), 20_000);
     assert_eq!(outcome_with(&options), outcome_with(&options.with("roaming", "on").unwrap()));
     // `runs` converts the options to the latest version, in which clients roam only if asked to.
     let latest = options.runs().next().unwrap();

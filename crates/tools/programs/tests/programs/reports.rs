@@ -3,6 +3,7 @@
 
 use crate::{assert_verdict, complete, english, options, run, solution};
 use consistory_programs::{Bridge, Inspection, Instruction, Output, Trial, Workload, replay};
+use consistory_session::scenario::slices;
 use consistory_session::words::Language;
 use serde_json::{Value, json};
 
@@ -248,7 +249,7 @@ fn a_long_run_of_processes_is_traced_like_its_recording() {
     assert_parts(&text, &["in one message to", "was partitioned", &format!("log: got {value}.")]);
     // The run is too long to list its requests, and the explanation names only the faults that matter.
     assert!(live.story().is_empty() && live.faults().len() > live.explanation().faults.len());
-    assert_eq!(report(&replay(recording.as_bytes()).unwrap()), text);
+    assert_eq!(report(&slices::complete(replay(recording.as_bytes())).unwrap()), text);
 }
 
 #[test]

@@ -3,9 +3,10 @@
 use crate::{complete, english, logs, options, run, script, seek, solution, verdict};
 use consistory_kernel::ProcessId;
 use consistory_programs::{
-    Address, Engine, EngineLimits, Inspection, Interpreter, QuickJs, Script, Stop, Test, Workload,
+    Address, Engine, EngineLimits, Inspection, Interpreter, LogFile, QuickJs, RaftLogs, Script, Stop, Test, Workload,
 };
 use consistory_scene::figure::{Figure, Step, Viewport};
+use consistory_session::scenario::slices;
 use consistory_session::words::Language;
 use consistory_session::{Command, EditCommand, Selection, Session};
 use std::cell::Cell;
@@ -31,7 +32,9 @@ impl Engine for Counting {
 fn opening_and_rewinding_start_no_interpreter() {
     let started = Rc::new(Cell::new(0));
     let mut session =
-        Script::new(&solution("raft"), Counting(started.clone())).unwrap().open(&options(RAFT)).unwrap().session;
+        slices::complete(Script::new(&solution("raft"), Counting(started.clone())).unwrap().open(&options(RAFT)))
+            .unwrap()
+            .session;
     assert_eq!(started.get(), 0);
     let digests = [1_000, 3_000, 1_000, 0, 3_000].map(|time| {
         seek(session.as_mut(), time);
@@ -56,7 +59,7 @@ fn a_branch_equals_a_run_with_its_edits_and_its_link() {
 
     let link = format!("https://example.org/{}.", Address::of_run(branched.as_ref()).unwrap());
     let Ok(Address::Shared { options, source, run }) = Address::parse(&link) else { panic!("{link}") };
-    let opened = script(&source).open_shared(&options, &run.unwrap()).unwrap();
+    let opened = slices::complete(script(&source).open_shared(&options, &run.unwrap())).unwrap();
     assert_eq!((opened.notice, opened.session.digest()), (None, direct.digest()));
     let [shared, original] = [opened.session, direct].map(|mut session| {
         seek(session.as_mut(), 4_000);
@@ -109,7 +112,8 @@ fn each_run_has_its_own_message_types() {
         }",
     );
     for nodes in [2, 3] {
-        let mut session = program.open(&options(&format!("rate=0 node-count={nodes}"))).unwrap().session;
+        let mut session =
+            slices::complete(program.open(&options(&format!("rate=0 node-count={nodes}")))).unwrap().session;
         seek(session.as_mut(), 1);
         assert!(session.scene().flights.iter().any(|flight| english(&flight.name) == format!("t{nodes}_299")));
         seek(session.as_mut(), 20);
@@ -193,7 +197,7 @@ fn a_stored_link_keeps_its_run() {
     let Ok(Address::Shared { options, source, run }) = Address::parse(include_str!("../data/stale-read.link")) else {
         panic!()
     };
-    let opened = script(&source).open_shared(&options, &run.unwrap()).unwrap();
+    let opened = slices::complete(script(&source).open_shared(&options, &run.unwrap())).unwrap();
     assert_eq!(opened.notice, None);
     assert!(
         english(&Inspection::of(opened.session.as_ref()).unwrap().failure().unwrap().text).contains("not linearizable")
@@ -213,4 +217,27 @@ fn a_cluster_of_medium_size_fits_a_phone_with_the_state_of_each_node() {
         let counts = figure.items().flat_map(|item| &item.texts).filter(|line| line.text == "17");
         assert_eq!(counts.count(), nodes);
     }
+}
+
+/// Executes work slice by slice, and returns its result with the number of slices.
+fn in_slices<T>(work: impl Future<Output = T>) -> (T, u32) {
+    let mut work = std::pin::pin!(work);
+    (1..=u32::MAX).find_map(|count| Some((slices::next_slice(work.as_mut())?, count))).unwrap()
+}
+
+#[test]
+fn a_long_link_and_a_long_log_open_in_slices() {
+    const SLICE_MAX: u32 = 300;
+    let played = run(&solution("raft"), RAFT, 20_000);
+    let Some(Address::Shared { options, source, run }) = Address::of_run(played.as_ref()) else { panic!("no link") };
+    let (opened, count) = in_slices(script(&source).open_shared(&options, &run.unwrap()));
+    assert_eq!(opened.unwrap().session.digest(), played.digest());
+    assert!(count > 2 && count * SLICE_MAX > played.step().0, "{count} slices for {:?}", played.step());
+
+    let records = 3_000;
+    let text = r#"{"raft":0,"members":1,"role":"follower","term":1}"#.to_owned() + "\n";
+    let file = LogFile::new("test.log", text.repeat(records as usize).into_bytes()).unwrap();
+    let (logs, count) = in_slices(RaftLogs::read(vec![file]));
+    assert_eq!(logs.unwrap().lines.understood, records as usize);
+    assert!(count * SLICE_MAX > records, "{count} slices");
 }

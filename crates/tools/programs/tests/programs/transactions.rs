@@ -3,6 +3,7 @@
 
 use crate::{assert_verdict, complete, english, options, solution, verdict};
 use consistory_programs::{Inspection, Options, Workload};
+use consistory_session::scenario::slices;
 use consistory_session::words::Language;
 
 const REGISTERS: &str = "workload=txn-rw-register rate=40 key-count=3";
@@ -27,7 +28,7 @@ fn assert_report(source: &str, settings: &str, parts: &[&str]) {
     let should_mention_maelstrom = parts.concat().contains("Maelstrom");
     assert_eq!(report.contains("Maelstrom"), should_mention_maelstrom, "{report}");
     assert!((1..8).contains(&trial.story().len()), "{report}");
-    let session = trial.open().unwrap().session;
+    let session = slices::complete(trial.open()).unwrap().session;
     assert_eq!(english(&Inspection::of(session.as_ref()).unwrap().failure().unwrap().text), verdict(&test));
 }
 

@@ -2,6 +2,7 @@
 
 use crate::{assert_verdict, logs, run, script, seek, solution};
 use consistory_programs::{Address, Workload};
+use consistory_session::scenario::slices;
 use consistory_session::words::Language;
 
 #[test]
@@ -9,11 +10,15 @@ fn a_link_has_the_operations_of_every_workload() {
     consistory_programs::register();
     for workload in Workload::ALL {
         let script = script(&workload.starter(Language::English));
-        let mut session = script.open(&workload.page_options()).unwrap().session;
+        let mut session = slices::complete(script.open(&workload.page_options())).unwrap().session;
         seek(session.as_mut(), 20_000);
         let link = Address::of_run(session.as_ref()).unwrap().to_string();
         let Ok(Address::Shared { options, run: Some(run), .. }) = Address::parse(&link) else { panic!("{link}") };
-        assert_eq!(script.open_shared(&options, &run).unwrap().session.digest(), session.digest(), "{workload:?}");
+        assert_eq!(
+            slices::complete(script.open_shared(&options, &run)).unwrap().session.digest(),
+            session.digest(),
+            "{workload:?}"
+        );
     }
 }
 
@@ -67,7 +72,7 @@ fn services_behave_as_they_did_in_the_version_of_a_link() {
     // In a link of version 2, the service rejects incomplete requests, has other error texts, and responds more slowly.
     let link = Address::of_run(session.as_ref()).unwrap().to_string().replace("version=5", "version=2");
     let Ok(Address::Shared { options, .. }) = Address::parse(&link) else { panic!("{link}") };
-    let mut earlier = script(source).open(&options).unwrap().session;
+    let mut earlier = slices::complete(script(source).open(&options)).unwrap().session;
     seek(earlier.as_mut(), milliseconds);
     assert_eq!(
         logs(earlier.as_ref()),

@@ -13,6 +13,7 @@ use consistory_lab::{DiskFaults, FaultInjector, Run, SEARCH_RUNS, Search, Search
 use consistory_protocols::consensus::raft::Raft;
 use consistory_protocols::consensus::raft_production::RaftProduction;
 use consistory_sampling as sampling;
+use consistory_session::scenario::slices::complete;
 use consistory_session::words::{Language, template};
 use consistory_session::{Overrides, open_run};
 use feed::{Line, Observed, lines};
@@ -60,7 +61,7 @@ fn check_as_files(lines: &[Line], nodes: u16, damage: impl Fn(usize, &Line) -> &
         texts[line.node.index()].push('\n');
     }
     let files = texts.into_iter().map(|text| LogFile::new("node.log", text.into()).unwrap());
-    RaftLogs::read(files.collect()).ok()?.runs.iter().find_map(|run| run.violation().cloned())
+    complete(RaftLogs::read(files.collect())).ok()?.runs.iter().find_map(|run| run.violation().cloned())
 }
 
 /// Asserts that random runs of a correct Raft raise no alarm. Each of `expected_parts` must occur in some printed line,

@@ -169,7 +169,8 @@ pub(crate) fn a_recording_opens_without_the_editor(engine: Engine) {
         include_str!("../../../../crates/tools/programs/tests/data/recording.jsonl"),
     );
     wait_for_text(&browser, VERDICT, "got \"Hello\" from n0");
-    assert!(page.cards().len() == 1 && !browser.has("button", "Faults"));
+    browser.wait_until("the recording's one node", || (page.cards().len() == 1).then_some(()));
+    assert!(!browser.has("button", "Faults"));
     browser.click("tab", "Logs");
     wait_for_text(&browser, ".program-logs", "<b>ready</b>");
     page.assert_no_errors();

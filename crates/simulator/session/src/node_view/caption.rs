@@ -49,7 +49,7 @@ impl History {
                 text!(key, message = self.label(run, flight), from = flight.from)
             }
             Input::Timer(cause) => {
-                let name = self.timer_name(run, event.step, *cause).unwrap_or_else(|| Text::key("node-view.timer"));
+                let name = self.timer_name(run, event.step, *cause).unwrap_or_else(|| Text::key("hand.timer"));
                 text!("node-view.fires", timer = name)
             }
             Input::Status(ProcessStatus::Up) => Text::key("node-view.runs-again"),

@@ -27,7 +27,7 @@ pub(crate) fn extract(protocol: &str, world: &AnyWorld, card: &Card, fields: &mu
         let from_field = index.map(|index| fields.remove(index).name);
         let from_card = card_arc.take_if(|arc| arc.fires_at == armed.fires_at).map(|arc| arc.name);
         let declared = inspector(protocol).and_then(|inspector| inspector.timer_name(&armed.timer));
-        let name = declared.or(from_field).or(from_card).unwrap_or_else(|| Text::key("node-view.timer"));
+        let name = declared.or(from_field).or(from_card).unwrap_or_else(|| Text::key("hand.timer"));
         let arc = TimerArc { name, armed_at: armed.armed_at, fires_at: armed.fires_at };
         timers.push(Timer { arc, cause: armed.cause });
     }

@@ -7,7 +7,6 @@ node-view.never-heard: { en: "nothing heard", zh: "没收到过消息" }
 node-view.received: { en: "Received:", zh: "收到：" }
 node-view.sent: { en: "sent %{time} ago", zh: "%{time}前发出" }
 node-view.sent-now: { en: "sent just now", zh: "刚发出" }
-node-view.timer: { en: "Timer", zh: "计时器" }
 node-view.left: { en: "in %{time}", zh: "还剩 %{time}" }
 node-view.quorum: { en: "has %{have}, needs %{quorum}", zh: "已有 %{have} 个，需要 %{quorum} 个" }
 node-view.place: { en: "%{index}, %{epoch}", zh: "%{index}，%{epoch}" }

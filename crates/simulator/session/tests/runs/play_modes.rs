@@ -4,7 +4,7 @@ use super::sandbox::{SCRIPT, act, open_text, wait};
 use consistory_kernel::{Edit, Fault, MS, PlayMode};
 use consistory_session::narration::steps_until;
 use consistory_session::sandbox::Takeover;
-use consistory_session::{LiveRun, Overrides, Session, Source, ViewState, codec, open_run};
+use consistory_session::{EditCommand, LiveRun, Overrides, Session, Source, ViewState, codec, open_run};
 use consistory_testing::open_address;
 
 const THREE_SERVERS: &str = "protocol raft\nset nodes=3 clients=1 latency=const:10ms\nplay by-hand\n";
@@ -96,4 +96,22 @@ fn only_a_few_nodes_that_exchange_messages_are_played_by_hand() {
         let run = open_text(&format!("protocol {setup}"));
         assert_eq!([PlayMode::ByHand, PlayMode::Free].map(|mode| run.offers(mode)), [is_offered, true], "{setup}");
     }
+}
+
+#[test]
+fn the_next_statement_goes_to_a_running_node() {
+    let run = open_text("protocol clocks\nset clients=0 scripted=on\ncrash n1\n");
+    let command = run.next_request().expect("the protocol has statements").command;
+    assert!(matches!(&command, EditCommand::Statement(text) if text == "event n2"), "{command:?}");
+}
+
+#[test]
+fn by_hand_no_message_is_offered_that_would_arrive_after_the_time_limit() {
+    let sent_at = |time: &str| {
+        let script = "protocol clocks\nset clients=0 scripted=on latency=const:10ms";
+        let mut run = open_text(&format!("{script}\nat {time} play by-hand\ncursor {time}\n"));
+        act(&mut run, "send n1 n2");
+        waiting(&run)
+    };
+    assert_eq!((sent_at("3599.98s"), sent_at("3599.995s")), (vec![(0, 1)], vec![]));
 }

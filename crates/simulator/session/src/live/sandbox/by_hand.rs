@@ -65,6 +65,7 @@ impl LiveRun {
         }
         let mut flights: Vec<&Flight> =
             world.flights().filter(|flight| matches!(flight.fate, Fate::Held { .. })).collect();
+        flights.retain(|flight| flight.arrives_at <= TIME_MAX);
         sort::by_key(&mut flights, |flight| flight.id);
         let mut timers = world.waiting_timers();
         timers.retain(|timer| timer.fires_at <= TIME_MAX);
@@ -159,5 +160,5 @@ pub fn timer_label(spec: &'static AnySpec, world: &AnyWorld, timer: &WaitingTime
         let mut named = timers::extract(spec.id, world, &card, &mut fields).into_iter();
         Some(named.find(|other| (other.arc.fires_at, other.cause) == (armed.fires_at, armed.cause))?.arc.name)
     };
-    declared.or_else(shown).unwrap_or_else(|| Text::key("node-view.timer"))
+    declared.or_else(shown).unwrap_or_else(|| Text::key("hand.timer"))
 }

@@ -30,8 +30,11 @@ impl LiveRun {
         let client = clients.min_by_key(|(_, state)| usize::from(state.pending.is_some()) + state.queue.len());
         let (Some((client, _)), Some(operation)) = (client, self.next_operation()) else {
             let (example, _) = spec.orders.first()?;
-            let command = EditCommand::Statement((*example).to_owned());
-            return Some(Suggestion { label: protocol_statement_text(spec, example), command });
+            // An example names the first node, which may be down.
+            let running = (0..world.node_count()).map(ProcessId).find(is_present)?;
+            let statement = example.replacen(" n1", &format!(" {}", self.setup.names().name(running)), 1);
+            let label = protocol_statement_text(spec, &statement);
+            return Some(Suggestion { label, command: EditCommand::Statement(statement) });
         };
         // The label of a write, `x = 3`, has no verb.
         let label = match operation.split(' ').collect::<Vec<_>>()[..] {

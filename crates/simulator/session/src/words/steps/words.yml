@@ -44,6 +44,7 @@ hand.wait: { en: "Wait for the next timer", zh: "等到下一个计时器" }
 hand.broadcast: { en: "Deliver %{node}'s “%{kind}” to all %{count}", zh: "投递 %{node} 的全部 %{count} 条“%{kind}”" }
 hand.drop_all: { en: "Drop all %{count} messages", zh: "丢弃全部 %{count} 条消息" }
 hand.drop_of: { en: "Drop the %{count} messages from or to %{node}", zh: "丢弃 %{node} 收发的 %{count} 条消息" }
+hand.timer: { en: "Timer", zh: "计时器" }
 hand.retry: { en: "retry", zh: "重试" }
 hand.give_up: { en: "give up", zh: "放弃" }
 

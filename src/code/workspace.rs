@@ -318,6 +318,7 @@ impl Workspace {
         self.opening_run.run(&self.store, open(self.clone()), move |opened| proceed(&this, this.show(opened)));
     }
 
+    /// Hands the run to the store, or shows the error. Returns whether the run was opened.
     fn show(&self, opened: Result<Opened, SessionError>) -> bool {
         let Some(opened) = self.ok_or_show_error(opened) else { return false };
         let is_script = Inspection::of(opened.session.as_ref()).is_some_and(|run| run.script().is_some());

@@ -160,7 +160,7 @@ fn the_mutants_of_raft_break_the_rule_that_they_disable() {
         ("skip-log-check", Rule::ElectionRestriction),
         ("count-old-terms", Rule::OwnTermCommit),
         ("small-quorum", Rule::MajorityVote),
-        ("truncate-always", Rule::DurableCommit),
+        ("truncate-always", Rule::MajorityCommit),
         ("acknowledge-before-persisting", Rule::Persistence),
         ("skip-consistency-check", Rule::LogMatching),
         ("leader-drops-uncommitted", Rule::LeaderAppendOnly),
@@ -171,12 +171,12 @@ fn the_mutants_of_raft_break_the_rule_that_they_disable() {
 }
 
 /// The mutants that are not listed break reads, leases or liveness. Majorities are not checked while members change, so
-/// a wrong quorum is noticed only once it makes a leader lack a committed entry.
+/// a wrong quorum is noticed only once it elects a second leader, or one that lacks a committed entry.
 #[test]
 fn wrong_quorums_are_found_under_membership_changes() {
     assert_broken::<RaftProduction>(&[
         ("count-learners", Rule::LeaderCompleteness),
-        ("switch-directly", Rule::LeaderCompleteness),
+        ("switch-directly", Rule::ElectionSafety),
         ("overlap-changes", Rule::LeaderCompleteness),
         ("count-old-responses", Rule::MajorityVote),
     ]);

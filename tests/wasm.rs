@@ -3,10 +3,10 @@
 
 use cluster::painter::{Frame, Painter};
 use cluster::palette::Palette;
-use consistory_kernel::{MessageId, ProcessId, StepId, Time};
+use consistory_kernel::{MessageId, ProcessId, ProcessStatus, StepId, Time};
 use consistory_scene::figure::{Figure, Focus, MessageContext, MessageLayer, Step, Viewport};
 use consistory_scene::{
-    Card, Emphasis, Fate, Flight, Health, Message, Scene, Shape, Sign, Status, Text, TimerArc, Tone, layout::Point,
+    Card, Emphasis, Fate, Flight, Health, Message, Scene, Shape, Sign, Text, TimerArc, Tone, layout::Point,
 };
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
@@ -36,7 +36,7 @@ fn card(number: u16) -> Card {
         ties: Vec::new(),
         id: ProcessId(number),
         name: format!("n{}", number + 1),
-        status: Status::Up,
+        status: ProcessStatus::Up,
         role: Text::plain("Follower"),
         emphasis: Emphasis::Plain,
         tone: Tone::epoch(1),

@@ -7,7 +7,8 @@ use crate::browser::focus;
 use crate::store::Store;
 use crate::timeline::curve::progress_text;
 use crate::ui::hooks::{Watch, use_store};
-use consistory_scene::{Arg, CheckState, Emphasis, LogKind, Status, Text, text};
+use consistory_kernel::ProcessStatus;
+use consistory_scene::{Arg, CheckState, Emphasis, LogKind, Text, text};
 use consistory_session::Topics;
 use gloo::timers::callback::Timeout;
 use std::cell::RefCell;
@@ -84,7 +85,8 @@ fn status_sentences(store: &Store) -> Vec<String> {
     let (scene, checks, matrix) = store.read(|session| (session.scene(), session.checks(), session.matrix()));
     let violations = checks.iter().filter(|check| matches!(check.state, CheckState::Violated { .. }));
     let violations = violations.map(|check| text!("announce.broken", property = check.name.clone()));
-    let leaders = scene.cards.iter().filter(|card| card.emphasis == Emphasis::Strong && card.status == Status::Up);
+    let leaders =
+        scene.cards.iter().filter(|card| card.emphasis == Emphasis::Strong && card.status == ProcessStatus::Up);
     let leaders = leaders.map(|card| {
         let badge = store.text(&card.badge);
         let sentence = Text::key(if badge.is_empty() { "announce.acts" } else { "announce.leads" });

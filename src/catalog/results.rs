@@ -3,12 +3,16 @@
 use super::tools;
 use crate::browser::url;
 use crate::i18n::count;
+use crate::store::loader::in_short_tasks;
 use crate::store::{Panel, Store};
 use crate::ui::elements::button;
+use crate::ui::hooks::use_loaded;
 use consistory_catalog::{Hit, HitKind, Index, QUERY_MAX, TOOLS};
+use consistory_course::OUTLINES;
 use consistory_scene::text;
-use gloo::timers::callback::Timeout;
-use std::sync::LazyLock;
+use consistory_session::scenario::slices::complete;
+use gloo_timers::future::TimeoutFuture;
+use std::sync::OnceLock;
 use yew::prelude::*;
 
 /// The number of results that are listed.
@@ -16,20 +20,21 @@ const SHOWN_MAX: usize = 30;
 /// How long the catalog has for its first frames before the index is built, in milliseconds.
 const INDEX_DELAY_MS: u32 = 150;
 
-static INDEX: LazyLock<Index> = LazyLock::new(|| Index::with_course(consistory_course::OUTLINES));
+static INDEX: OnceLock<Index> = OnceLock::new();
 
 /// Builds the index once the catalog has been rendered, so that the first keystroke does not wait for it.
 #[hook]
 pub(super) fn use_prepared_index() {
-    use_effect_with((), |()| {
-        let timeout = Timeout::new(INDEX_DELAY_MS, || _ = LazyLock::force(&INDEX));
-        move || drop(timeout)
+    use_loaded((), |()| async {
+        TimeoutFuture::new(INDEX_DELAY_MS).await;
+        let index = in_short_tasks(Index::with_course(OUTLINES), &|| INDEX.get().is_none()).await?;
+        INDEX.set(index).ok()
     });
 }
 
 /// Returns a sentence about the results of a query, and their list. Without results, it offers `browse` instead.
 pub(super) fn render(store: &Store, query: &str, browse: Callback<MouseEvent>) -> (String, Html) {
-    let found = INDEX.search(query, store.language());
+    let found = INDEX.get_or_init(|| complete(Index::with_course(OUTLINES))).search(query, store.language());
     let status = match found.as_ref().map(Vec::len) {
         Err(_) => text!("catalog.too-long", count = count(QUERY_MAX)),
         Ok(0) => text!("catalog.nothing", query = query.trim().to_owned()),

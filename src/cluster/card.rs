@@ -7,9 +7,9 @@ use crate::store::Store;
 use crate::ui::byzantine::offers_behaviours;
 use crate::ui::elements::{style_of, tone_class};
 use consistory_grading::Kind;
-use consistory_kernel::{DiskOutcome, Edit, ProcessId};
+use consistory_kernel::{DiskOutcome, Edit, ProcessId, ProcessStatus};
 use consistory_scene::figure::{Face, Focus, Variant};
-use consistory_scene::{Card, Emphasis, Rect, Status, text};
+use consistory_scene::{Card, Emphasis, Rect, text};
 use consistory_session::EditCommand;
 use web_sys::Element;
 use yew::prelude::*;
@@ -94,18 +94,18 @@ fn edit_callback(store: &Store, edit: EditCommand) -> Callback<MouseEvent> {
 }
 
 /// Renders a card's buttons.
-fn actions(store: &Store, id: ProcessId, status: Status, on_more: &OnMore) -> Html {
+fn actions(store: &Store, id: ProcessId, status: ProcessStatus, on_more: &OnMore) -> Html {
     let edits: &[(&'static str, EditCommand)] = match status {
-        Status::Up => &[
+        ProcessStatus::Up => &[
             ("stage.crash", Edit::Crash(id, DiskOutcome::Kept).into()),
             ("stage.pause", Edit::Pause(id).into()),
             ("stage.time-out", Edit::Rearm(id, 0).into()),
         ],
-        Status::Paused => {
+        ProcessStatus::Paused => {
             &[("stage.crash", Edit::Crash(id, DiskOutcome::Kept).into()), ("stage.resume", Edit::Resume(id).into())]
         }
-        Status::Crashed => &[("stage.restart", Edit::Restart(id).into())],
-        Status::Absent => &[("stage.join", Edit::Join(id).into())],
+        ProcessStatus::Crashed => &[("stage.restart", Edit::Restart(id).into())],
+        ProcessStatus::Absent => &[("stage.join", Edit::Join(id).into())],
     };
     // By hand, each timer has a button of its own.
     let is_offered = |edit: &EditCommand| {
@@ -169,11 +169,11 @@ fn emphasis_class(emphasis: Emphasis) -> &'static str {
     }
 }
 
-fn status_class(status: Status) -> &'static str {
+fn status_class(status: ProcessStatus) -> &'static str {
     match status {
-        Status::Up => "card-up",
-        Status::Crashed => "card-crashed",
-        Status::Paused => "card-paused",
-        Status::Absent => "card-absent",
+        ProcessStatus::Up => "card-up",
+        ProcessStatus::Crashed => "card-crashed",
+        ProcessStatus::Paused => "card-paused",
+        ProcessStatus::Absent => "card-absent",
     }
 }

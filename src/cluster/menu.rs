@@ -6,9 +6,9 @@ use crate::store::Store;
 use crate::ui::byzantine::behaviour_buttons;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_grading::Kind;
-use consistory_kernel::{DiskOutcome, Edit, ProcessId};
+use consistory_kernel::{DiskOutcome, Edit, ProcessId, ProcessStatus};
 use consistory_scene::layout::Point;
-use consistory_scene::{Scene, Status, text};
+use consistory_scene::{Scene, text};
 use consistory_session::{EditCommand, Topics};
 use gloo::timers::callback::Timeout;
 use gloo::utils::window;
@@ -112,7 +112,7 @@ fn node_content(store: &Store, scene: &Scene, id: ProcessId) -> Html {
     let others = scene.cards.iter().map(|card| card.id).filter(|other| *other != id);
     html! {
         <>
-            if !matches!(card.status, Status::Crashed | Status::Absent) {
+            if !matches!(card.status, ProcessStatus::Crashed | ProcessStatus::Absent) {
                 <div class="stage-menu-row">
                     { button(store, store.word("stage.crash-lose-disk"), None, Edit::Crash(id, DiskOutcome::Lost).into(), None) }
                     if scene.is_open {

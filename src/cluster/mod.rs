@@ -319,7 +319,8 @@ impl<T> PartialEq for Shared<T> {
 fn use_moment(store: &Store, scene: &Rc<Scene>) -> Rc<Moment> {
     let paused_at = (!store.clock().is_playing(store)).then(|| store.read(|session| session.now()));
     let (answered, library) = (store.pointing().annotations(), store.library());
-    use_memo((Shared(scene.clone()), paused_at, answered.clone().map(Shared), library.is_some()), |_| {
+    let has_steps = library.is_some() && !store.read_view(|view| view.is_narrating);
+    use_memo((Shared(scene.clone()), paused_at, answered.clone().map(Shared), has_steps), |_| {
         let is_captioned = |_: &_| has_caption(store) && !store.is_by_hand();
         let of_caption = || (library.filter(is_captioned)?.caption_annotations)(store);
         let annotations = paused_at.and_then(|_| answered.or_else(|| of_caption().map(Rc::new)));

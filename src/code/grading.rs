@@ -2,6 +2,7 @@
 //! loop, so that the page stays responsive.
 
 use super::bundle;
+use crate::store::loader::JOB_TASK_MS;
 use crate::workers::deadline;
 use consistory_course::Score;
 use consistory_grading::Submission;
@@ -11,9 +12,6 @@ use consistory_programs::{Challenge, Script};
 use consistory_scene::Text;
 use consistory_session::{SessionError, register_words};
 use gloo_timers::future::TimeoutFuture;
-
-/// How long one task may run before the page gets to respond, in milliseconds.
-const SLICE_MS: f64 = 40.0;
 
 /// Returns a row for each submission. Between tasks, `proceed` is called with the number of submissions graded so far;
 /// if it returns `false`, grading is cancelled and the result is `None`.
@@ -37,7 +35,7 @@ pub(crate) async fn grade_programs(
                 return Ok(None);
             }
             let start = js_sys::Date::now();
-            if let Some(row) = grading.advance(&deadline(SLICE_MS)) {
+            if let Some(row) = grading.advance(&deadline(JOB_TASK_MS)) {
                 break row;
             }
             time_left_ms -= js_sys::Date::now() - start;
@@ -58,7 +56,7 @@ pub(super) async fn partial_score(challenge: &Challenge, passed: usize) -> Optio
     let mut baseline = Baseline::new(challenge, &|source| Script::new(source, engine.clone())).ok()?;
     loop {
         TimeoutFuture::new(0).await;
-        if baseline.advance(&deadline(SLICE_MS)) {
+        if baseline.advance(&deadline(JOB_TASK_MS)) {
             let credit = baseline.credit(passed);
             return Some(Score::of_goals(credit.earned, credit.stages));
         }

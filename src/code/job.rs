@@ -1,9 +1,9 @@
 //! [`Job`]: long work of a page, which is done in slices.
 
 use crate::browser::cancellation::{CancelOnDrop, CancellationToken};
+use crate::store::Store;
 use crate::store::downloads::start_now;
 use crate::store::loader::in_short_tasks;
-use crate::store::{NoticeKind, Store};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -33,11 +33,7 @@ impl Job {
     pub(super) fn run<F: Future + 'static>(&self, store: &Store, work: F, done: impl FnOnce(F::Output) + 'static) {
         let (store, token) = (store.clone(), self.restart());
         start_now(Box::pin(async move {
-            let notice_timer = store.show_loading_soon();
-            let result = in_short_tasks(work, &|| !token.is_cancelled()).await;
-            drop(notice_timer);
-            store.dismiss_notice(NoticeKind::Loading);
-            result.map(done);
+            store.with_loading_notice(in_short_tasks(work, &|| !token.is_cancelled())).await.map(done);
         }));
     }
 }

@@ -4,15 +4,13 @@ use super::grading::partial_score;
 use super::state::{Event, RequestId, TestOutcome, Testing};
 use super::workspace::Workspace;
 use crate::store::ViewChange;
+use crate::store::loader::JOB_TASK_MS;
 use crate::workers::deadline;
 use consistory_course::Score;
 use consistory_programs::Test;
 use gloo::timers::callback::Interval;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
-
-/// The length of one slice of work, in milliseconds. The page can respond to the user between slices.
-const SLICE_MS: f64 = 40.0;
 
 /// Tests the editor's text, for as long as the returned timer is kept.
 pub(super) fn start(workspace: Rc<Workspace>, id: RequestId) -> Option<Interval> {
@@ -30,7 +28,7 @@ pub(super) fn start(workspace: Rc<Workspace>, id: RequestId) -> Option<Interval>
     // A period of 0 ms runs the next slice as soon as the browser has handled its other work.
     Some(Interval::new(0, move || {
         let Some(mut test) = unfinished.take() else { return };
-        let is_finished = test.advance(&deadline(SLICE_MS));
+        let is_finished = test.advance(&deadline(JOB_TASK_MS));
         if is_finished {
             record(&workspace, &test, script.source().to_owned());
             workspace.dispatch(Event::TestFinished(id, TestOutcome::Test(Box::new(test), script.clone())));

@@ -12,8 +12,10 @@ use crate::course::program_item::Assigned;
 use crate::course::progress;
 use crate::drafts::{Draft, digest, join_fields, split_fields};
 use crate::store::course::Guard;
+use crate::store::loader::TASK_MS;
 use crate::store::{NoticeKind, Store, ViewChange};
 use crate::ui::draft::{DraftHandle, open_draft, use_opened_draft};
+use crate::workers::deadline;
 use consistory_course::{ChallengeRecord, program_key};
 use consistory_grading::Kind;
 use consistory_kernel::Digest;
@@ -22,7 +24,7 @@ use consistory_programs::{
 };
 use consistory_scene::{Text, text};
 use consistory_session::words::args::plain;
-use consistory_session::{Opened, Selection, SessionError};
+use consistory_session::{Opened, Selection, Session, SessionError};
 use std::hash::Hash;
 use std::ops::Deref;
 use std::rc::Rc;
@@ -113,6 +115,7 @@ pub(super) fn use_workspace(store: &Store, address: &Rc<Address>) -> Rc<Workspac
         store.update_view(ViewChange::Play(false));
         this.load_bundle();
         move || {
+            store.clock().preparation.set(None);
             store.set_guard(None);
             store.dismiss_notice(NoticeKind::CodeReplaced);
         }
@@ -326,6 +329,9 @@ impl Workspace {
         let guard: Guard = Rc::new(move |_, edit| (!is_script || edit.is_none()).then(|| Text::key("workspace.fixed")));
         self.store.dismiss_notice(NoticeKind::Halted);
         self.store.dismiss_notice(NoticeKind::CodeReplaced);
+        let prepare =
+            |session: &dyn Session| Inspection::of(session).is_some_and(|run| !run.prepare(&deadline(TASK_MS)));
+        self.store.clock().preparation.set(Some(prepare));
         self.store.show_in_course(opened);
         self.dispatch(Event::RunOpened { run_id: self.store.run_id() });
         self.store.set_guard(Some((guard, if is_script { EDITS.to_vec() } else { Vec::new() })));

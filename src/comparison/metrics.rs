@@ -2,7 +2,7 @@
 //! Verdicts are computed outside of rendering, so that they delay no frame.
 
 use crate::i18n::{milliseconds, number};
-use crate::panels::history::verdicts::{CheckedHistory, join_names};
+use crate::panels::history::verdicts::{CheckedHistory, is_stale, join_names, use_latest};
 use crate::store::Store;
 use crate::ui::elements::{scrolling_table, subtitle};
 use consistory_kernel::ProcessId;
@@ -11,9 +11,6 @@ use consistory_session::analysis::cap::{CapOutcome, PartitionStats};
 use consistory_session::analysis::summary::{ROWS, Row, RunSummary, Unit, best, protocol_rows};
 use consistory_session::comparison::{Measurement, SUMMARY_LABELS};
 use consistory_session::views::history::ClientHistory;
-use gloo::timers::callback::Timeout;
-use std::cell::Cell;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The delay before a check during playback, when the history changes constantly, in milliseconds.
@@ -52,48 +49,12 @@ fn text_row(store: &Store, name: &'static str, text: Vec<String>) -> Html {
     row(store, name, text.into_iter().enumerate().map(cell).collect())
 }
 
-/// Returns the latest verdicts on each run, which may lag behind its history. Checks one history at a time, each in a task
-/// of its own.
-#[hook]
-fn use_verdicts(store: &Store, histories: Vec<Rc<ClientHistory>>) -> Vec<Option<CheckedHistory>> {
-    let run = store.run_id();
-    let checked = use_state(|| (run, Vec::new()));
-    let is_scheduled = use_ref(|| Cell::new(false));
-    // The runs take turns: during playback, the first one always has a new history.
-    let next = use_ref(|| Cell::new(0));
-    let mut known: Vec<Option<CheckedHistory>> = if checked.0 == run { checked.1.clone() } else { Vec::new() };
-    known.resize(histories.len(), None);
-
-    use_effect({
-        let (store, mut known) = (store.clone(), known.clone());
-        move || {
-            let mut in_turn = histories.iter().enumerate().cycle().skip(next.get()).take(histories.len());
-            let stale = in_turn.find(|(index, history)| is_stale(history, known[*index].as_ref()));
-            let Some((index, history)) = stale.map(|(index, history)| (index, history.clone())) else { return };
-            if is_scheduled.replace(true) {
-                return;
-            }
-            next.set(index + 1);
-            let pause = if store.read_view(|view| view.playing) { PAUSE_MS } else { 0 };
-            let check = move || {
-                is_scheduled.set(false);
-                // Another comparison may have been opened in the meantime.
-                if store.run_id() == run {
-                    known[index] = Some(CheckedHistory::of(history));
-                }
-                checked.set((run, known));
-            };
-            Timeout::new(pause, check).forget();
-        }
-    });
-    known
-}
-
 /// Measures every run, and adds its latest verdicts. Also returns the histories that those are about.
 #[hook]
 pub(super) fn use_measurements(store: &Store) -> (Vec<Measurement>, Vec<Option<CheckedHistory>>) {
     let mut measurements: Vec<_> = store.read(|session| super::entries(session).iter().map(Measurement::of).collect());
-    let checked = use_verdicts(store, measurements.iter().map(|one| one.history.clone()).collect());
+    let pause_ms = if store.read_view(|view| view.playing) { PAUSE_MS } else { 0 };
+    let checked = use_latest(store, measurements.iter().map(|one| one.history.clone()).collect(), pause_ms);
     for (measurement, result) in measurements.iter_mut().zip(&checked) {
         measurement.verdicts = result.as_ref().map(|result| result.verdicts.clone());
     }
@@ -103,10 +64,6 @@ pub(super) fn use_measurements(store: &Store) -> (Vec<Measurement>, Vec<Option<C
 /// Returns whether the verdicts on any run lag behind its history.
 pub(super) fn is_checking(measurements: &[Measurement], checked: &[Option<CheckedHistory>]) -> bool {
     measurements.iter().zip(checked).any(|(measurement, known)| is_stale(&measurement.history, known.as_ref()))
-}
-
-fn is_stale(history: &Rc<ClientHistory>, known: Option<&CheckedHistory>) -> bool {
-    !history.operations.is_empty() && known.is_none_or(|known| known.history != *history)
 }
 
 fn strongest(store: &Store, result: Option<&CheckedHistory>, history: &ClientHistory) -> String {

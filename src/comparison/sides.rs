@@ -6,7 +6,7 @@ use crate::i18n::{count, milliseconds};
 use crate::large_cluster::LargeClusterView;
 use crate::store::listeners::Subscription;
 use crate::store::{EditHandler, Store, ViewChange};
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, use_growing_count, use_store};
 use consistory_scene::figure::Figure;
 use consistory_scene::{Text, text};
 use consistory_session::comparison::{ComparedRun, TradeOff};
@@ -66,18 +66,9 @@ impl Side {
                     { trade_off.map(|trade_off| results::trade_off(leader, trade_off)) }
                 </div>
                 <div class="versus-stage">
-                    <ContextProvider<Store> context={self.store.clone()}>{ self.cluster_view() }</ContextProvider<Store>>
+                    <ContextProvider<Store> context={self.store.clone()}><Cluster turn={if is_picked { 0 } else { self.index }} /></ContextProvider<Store>>
                 </div>
             </section>
-        }
-    }
-
-    /// Renders the cluster. Both views are loaded with the comparison, because this store cannot show a download notice.
-    fn cluster_view(&self) -> Html {
-        if self.store.read(|session| session.scene().crowd.is_some()) {
-            html! { <LargeClusterView /> }
-        } else {
-            html! { <ClusterView arrange={Figure::compact as Arrange} /> }
         }
     }
 
@@ -176,6 +167,23 @@ fn same_process(follower: &Store, other: &Store, selection: Selection) -> Option
     let card = scene.cards.iter().find(|card| card.name == name).map(|card| card.id);
     let client = scene.clients.iter().find(|client| client.name == name).map(|client| client.id);
     card.or(client).map(Selection::Process)
+}
+
+#[derive(PartialEq, Properties)]
+struct ClusterProps {
+    /// The number of clusters that are rendered before it, two in each frame.
+    turn: usize,
+}
+
+/// A run's cluster. Both views are loaded with the comparison, because this store cannot show a download notice.
+#[component]
+fn Cluster(&ClusterProps { turn }: &ClusterProps) -> Html {
+    let is_large = use_store(Watch::SETTINGS).read(|session| session.scene().crowd.is_some());
+    match (use_growing_count(turn + 1, 2) > turn, is_large) {
+        (false, _) => Html::default(),
+        (true, true) => html! { <LargeClusterView /> },
+        (true, false) => html! { <ClusterView arrange={Figure::compact as Arrange} /> },
+    }
 }
 
 /// The time of a run's cursor, which all runs share.

@@ -8,12 +8,11 @@ use super::lesson::LessonView;
 use super::math::use_typesetter;
 use super::progress;
 use crate::store::Store;
-use crate::ui::hooks::{Watch, use_has_had_frame, use_store};
+use crate::ui::hooks::{Watch, use_has_had_frame, use_loaded, use_store};
 use consistory_course::{Address, Document, Origin};
 use consistory_scene::{Text, text};
 use consistory_session::{SessionError, loaded_spec};
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::Url;
 use yew::prelude::*;
 
@@ -121,25 +120,12 @@ pub(super) async fn load_protocols(store: &Store, protocols: &[&'static str]) ->
 /// Loads protocols. Until they are there, returns the page to show instead.
 #[hook]
 pub(super) fn use_protocols(store: &Store, protocols: Vec<&'static str>) -> Option<Html> {
-    let failure = use_state(|| None);
-    let attempts = use_state(|| 0_u32);
-    let is_loaded = missing(&protocols).is_ok();
-    use_effect_with((protocols, *attempts), {
-        let store = store.clone();
-        let failure = failure.setter();
-        move |(protocols, _)| {
-            let protocols = protocols.clone();
-            if !is_loaded {
-                failure.set(None);
-                spawn_local(async move { failure.set(load_protocols(&store, &protocols).await.err()) });
-            }
-        }
-    });
+    let (attempts, owned) = (use_state(|| 0_u32), store.clone());
+    let key = (protocols, *attempts);
+    let loaded = use_loaded(key, |(protocols, _)| async move { load_protocols(&owned, &protocols).await });
     let retry = Callback::from(move |_| attempts.set(*attempts + 1));
-    (!is_loaded).then(|| match &*failure {
-        Some(problem) => problem_page(store, std::slice::from_ref(problem), Some(retry)),
-        None => loading_page(store),
-    })
+    let Some(result) = loaded else { return Some(loading_page(store)) };
+    result.err().map(|problem| problem_page(store, &[problem], Some(retry)))
 }
 
 /// Renders where a document comes from, unless it is part of the course.

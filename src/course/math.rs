@@ -2,8 +2,8 @@
 
 use crate::store::Store;
 use crate::store::loader::Typeset;
+use crate::ui::hooks::use_loaded;
 use std::cell::Cell;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 thread_local! {
@@ -22,15 +22,11 @@ pub(super) async fn load(store: &Store) {
 /// Downloads the typesetter if it `is_needed`. Returns whether that is under way.
 #[hook]
 pub(super) fn use_typesetter(store: &Store, is_needed: bool) -> bool {
-    let has_tried = use_state_eq(|| TYPESET.get().is_some());
-    let (store, is_waiting) = (store.clone(), is_needed && !*has_tried);
-    use_effect_with(is_waiting, move |is_waiting| {
-        if *is_waiting {
-            spawn_local(async move {
-                load(&store).await;
-                has_tried.set(true);
-            });
+    let (store, is_missing) = (store.clone(), is_needed && TYPESET.get().is_none());
+    use_loaded(is_missing, |is_missing| async move {
+        if is_missing {
+            load(&store).await;
         }
-    });
-    is_waiting
+    })
+    .is_none()
 }

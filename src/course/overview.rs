@@ -8,7 +8,7 @@ use super::transfer::Transfer;
 use super::{programming, progress};
 use crate::browser::url;
 use crate::store::Store;
-use crate::ui::hooks::{Watch, state_updater, use_store};
+use crate::ui::hooks::{Watch, state_updater, use_growing_count, use_store};
 use crate::ui::lazy::{LazyId, Pictured, lazy};
 use consistory_course::exercise::Topic;
 use consistory_course::{Address, Assignment, CourseEntry, Document, LESSONS, Origin, Path, Progress, Quiz, Unit};
@@ -16,6 +16,8 @@ use consistory_programs::CHALLENGES;
 use consistory_scene::{Text, text};
 use consistory_session::words::args::plain;
 use yew::prelude::*;
+
+const CARDS_PER_FRAME: usize = 12;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct OverviewProps {
@@ -31,6 +33,8 @@ struct Standing {
     completed: Vec<&'static str>,
     /// The first lesson of the path that is not completed.
     next: Option<&'static CourseEntry>,
+    /// The ids of the lessons whose cards have had their turn to be rendered.
+    shown: Vec<&'static str>,
 }
 
 #[component]
@@ -47,7 +51,8 @@ pub(super) fn Overview(props: &OverviewProps) -> Html {
     let completed: Vec<_> =
         LESSONS.iter().filter(|entry| progress.has_completed(entry)).map(|entry| entry.id).collect();
     let next = path.lessons().find(|entry| !completed.contains(&entry.id));
-    let standing = Standing { progress, completed, next };
+    let shown = path.lessons().take(use_growing_count(path.lessons().count(), CARDS_PER_FRAME));
+    let standing = Standing { progress, completed, next, shown: shown.map(|entry| entry.id).collect() };
     let on_change = state_updater(&revision, |revision, ()| *revision += 1);
     let choice = |other: &'static Path| {
         html! { <li aria-current={(other == path).then_some("true")}>{ word_link(store, "course-chip", &Address::Path(other), other.title) }</li> }
@@ -125,6 +130,7 @@ impl Standing {
 
     fn unit(&self, store: &Store, path: &Path, unit: &Unit) -> Html {
         let title = store.word(unit.title.unwrap_or(path.title));
+        let lessons = unit.lessons.iter().filter(|entry| self.shown.contains(&entry.id));
         let assign = |key| word_link(store, "button button-small", &Address::Assigning(unit.assignment(&title)), key);
         html! {
             <>
@@ -133,7 +139,7 @@ impl Standing {
                     <p class="course-summary">{ store.word("course.outcomes") }</p>
                     <ul class="course-points">{ for unit.outcomes.iter().map(|key| html! { <li>{ store.word(key) }</li> }) }</ul>
                 }
-                <ol class="course-lessons">{ for unit.lessons.iter().map(|entry| self.card(store, entry, unit.title.is_some())) }</ol>
+                <ol class="course-lessons">{ for lessons.map(|entry| self.card(store, entry, unit.title.is_some())) }</ol>
                 { programming::of_week(store, &self.progress, &unit.programs) }
                 { unit.title.is_none().then(|| assign("course.assign-path")) }
             </>
@@ -175,7 +181,7 @@ impl Standing {
             </>
         };
         html! {
-            <li class="course-lesson">
+            <li key={entry.id} class="course-lesson">
                 <div class="course-figure">
                     if let Some(protocol) = entry.main_protocol() {
                         <ContextProvider<Pictured> context={Pictured(protocol)}>{ lazy(LazyId::Thumbnail) }</ContextProvider<Pictured>>

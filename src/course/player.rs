@@ -7,7 +7,7 @@ use crate::store::{Dialog, SPEEDS, Store, ViewChange};
 use crate::ui::elements::{button, dialog_button};
 use consistory_course::{Clip, End, Staging};
 use consistory_kernel::{BranchId, MS, Time};
-use consistory_session::{LiveRun, Opened, Session, SessionError, ViewState};
+use consistory_session::{LiveRun, Opened, Session, SessionError};
 use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
@@ -65,7 +65,7 @@ pub(super) fn version(store: &Store) -> Version {
 /// gets there within `real_max` if possible.
 pub(super) fn show(store: &Store, run: LiveRun, end: Time, real_max: Time) {
     let speed = speed_for(end.saturating_sub(run.now()), real_max, (&run as &dyn Session).speed_offset());
-    store.show_in_course(Opened { session: run, view: ViewState::default(), notice: None, unmet: Vec::new() }.boxed());
+    store.show_in_course(Opened::new(run).boxed());
     store.dismiss_notices();
     store.clock().pace().set_stop(Some(end));
     store.update_view(ViewChange::Speed(speed));

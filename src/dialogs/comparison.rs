@@ -7,16 +7,14 @@ use crate::store::{Store, ViewChange};
 use crate::ui::draft::{DraftHandle, open_draft, use_opened_draft};
 use crate::ui::elements::button;
 use crate::ui::form::{Choice, choices, input_value, label, primary_button};
-use crate::ui::hooks::{Watch, state_updater, use_store};
+use crate::ui::hooks::{Watch, state_updater, use_loaded, use_store};
 use consistory_scene::{Text, text};
 use consistory_session::comparison::{
     Comparison, ComparisonItem, Participant, check_setting, comparisons, participant_parameters, relative_to_script,
     script_of, scripts, shared_settings, text_of,
 };
 use consistory_session::{ParameterInfo, SessionError, gallery, loaded_spec};
-use std::collections::BTreeSet;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The minimum and maximum number of runs in a comparison.
@@ -198,24 +196,10 @@ pub(crate) fn ComparisonEditor() -> Html {
     };
 
     // A protocol's parameters appear once it has been loaded. A failed download is reported when the comparison starts.
-    let update = use_force_update();
-    let missing: Vec<_> =
-        form.sides.iter().map(|side| side.protocol.clone()).filter(|id| loaded_spec(id).is_err()).collect();
-    let loader = store.loader();
-    let loading = use_mut_ref(BTreeSet::new);
-    use_effect(move || {
-        for id in missing {
-            if !loading.borrow_mut().insert(id.clone()) {
-                continue;
-            }
-            let (update, loading) = (update.clone(), loading.clone());
-            spawn_local(async move {
-                let is_loaded = loader.with_protocols(|| loaded_spec(&id)).await.is_ok();
-                loading.borrow_mut().remove(&id);
-                if is_loaded {
-                    update.force_update();
-                }
-            });
+    let (protocols, loader) = (form.sides.iter().map(|side| side.protocol.clone()).collect::<Vec<_>>(), store.loader());
+    use_loaded(protocols, move |protocols| async move {
+        for id in protocols {
+            _ = loader.with_protocols(|| loaded_spec(&id)).await;
         }
     });
     let (sides, script) = ((*form.sides).clone(), form.script.text());

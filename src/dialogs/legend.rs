@@ -7,11 +7,12 @@ use crate::timeline::marks::mark_style;
 use crate::ui::elements::tone_class;
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons;
+use consistory_kernel::{MarkKind, ProcessStatus};
 use consistory_scene::figure::{Face, Focus, Item, LinkKind, Shape, TimerMark, Variant};
 use consistory_scene::layout::Point;
 use consistory_scene::{
-    Arg, Card, Emphasis, Fate, Flight, Health, KeyRingGeometry, LegendEntry, LogKind, MarkKind, OperationState, Rect,
-    Scene, Sign, Status, Text, TimelineMark, Tone, text,
+    Arg, Card, Emphasis, Fate, Flight, Health, KeyRingGeometry, LegendEntry, LogKind, OperationState, Rect, Scene,
+    Sign, Text, TimelineMark, Tone, text,
 };
 use consistory_session::{Session, messages};
 use std::rc::Rc;
@@ -208,7 +209,7 @@ fn node_entries(store: &Store, observed: &Observed) -> Vec<LegendRow> {
     };
     let mut entries = Vec::new();
     for (emphasis, key, fallback) in borders {
-        let with_role = observed.cards().filter(|card| card.emphasis == emphasis && card.status == Status::Up);
+        let with_role = observed.cards().filter(|card| card.emphasis == emphasis && card.status == ProcessStatus::Up);
         let (description, is_visible) =
             describe(key, "roles", join_distinct(store, with_role.map(|card| card.role.clone())), fallback);
         entries.push(entry(border(store, &Card { emphasis, ..Card::default() }), description, is_visible));
@@ -226,12 +227,14 @@ fn node_entries(store: &Store, observed: &Observed) -> Vec<LegendRow> {
     let dots = html! { <span class="legend-tone tone-neutral">{ "●●○" }</span> };
     entries.push(entry(dots, store.word("legend.dots"), observed.cards().any(|card| card.dots.is_some())));
     entries.extend(optional_entries(store, observed));
-    for (status, word) in
-        [(Status::Crashed, "legend.crashed"), (Status::Paused, "legend.paused"), (Status::Absent, "legend.absent")]
-    {
+    for (status, word) in [
+        (ProcessStatus::Crashed, "legend.crashed"),
+        (ProcessStatus::Paused, "legend.paused"),
+        (ProcessStatus::Absent, "legend.absent"),
+    ] {
         let is_visible = observed.cards().any(|card| card.status == status);
         // Only protocols with dynamic membership have absent nodes.
-        if status == Status::Absent && !observed.scenes.iter().any(|scene| scene.is_open) {
+        if status == ProcessStatus::Absent && !observed.scenes.iter().any(|scene| scene.is_open) {
             continue;
         }
         entries.push(entry(border(store, &Card { status, ..Card::default() }), store.word(word), is_visible));

@@ -1,8 +1,8 @@
 //! Offers to send a request from a new client, if the selected client is busy or the network is partitioned.
 
 use crate::store::Store;
-use consistory_kernel::ProcessId;
-use consistory_scene::{Emphasis, Scene, Status, Text, text};
+use consistory_kernel::{ProcessId, ProcessStatus};
+use consistory_scene::{Emphasis, Scene, Text, text};
 use consistory_session::words::args::list;
 use consistory_session::{EditCommand, SessionError};
 use yew::prelude::*;
@@ -69,7 +69,7 @@ pub(super) fn send(
     let replayed = store.read_run(|run| run.with_new_client(neighbour)).flatten();
     let (new_run, client) = replayed.ok_or_else(|| SessionError::new(Text::key("request.no-new-client")))?;
     let usual_target = new_run.timeline().world().client(client).map(|state| state.target);
-    let running = scene.cards.iter().filter(|card| is_on_side(&card.id) && card.status == Status::Up);
+    let running = scene.cards.iter().filter(|card| is_on_side(&card.id) && card.status == ProcessStatus::Up);
     // Prefer the leader, and then the node that the client would contact anyway.
     let preferred_node = running.max_by_key(|card| {
         let is_leader = card.emphasis == Emphasis::Strong;

@@ -6,8 +6,8 @@ use crate::store::{Store, ViewChange};
 use crate::ui::elements::empty;
 use crate::ui::form::{Choice, input_value, label, labelled_choices, primary_button};
 use crate::ui::hooks::{Watch, state_updater, use_store};
-use consistory_kernel::ProcessId;
-use consistory_scene::{Scene, Status, text};
+use consistory_kernel::{ProcessId, ProcessStatus};
+use consistory_scene::{Scene, text};
 use consistory_session::sandbox::first_update;
 use consistory_session::scenario::spelling::{standard_operation, with_suggestion};
 use consistory_session::{Command, EditCommand, LiveRun, Selection, SessionError, check_operation};
@@ -28,7 +28,7 @@ impl Draft {
             Some(Selection::Message(_) | Selection::Step(_) | Selection::Entry(..)) | None => None,
         };
         let client = scene.clients.iter().find(|client| Some(client.id) == chosen).or(scene.clients.first())?;
-        let target = chosen.filter(|id| scene.card(*id).is_some_and(|card| card.status != Status::Crashed));
+        let target = chosen.filter(|id| scene.card(*id).is_some_and(|card| card.status != ProcessStatus::Crashed));
         let operation = first_update(store.read(|session| session.forms()))?;
         // Only the full page suggests a fresh value, because the tasks of a lesson name the values to use.
         let distinct = if store.is_full_page() { store.read_run(LiveRun::next_operation).flatten() } else { None };

@@ -5,7 +5,8 @@ use crate::store::{Panel, Store, ViewChange};
 use crate::ui::elements::button;
 use crate::ui::form::is_checked;
 use consistory_lab::experiments::{Address, Subject};
-use consistory_session::{Opened, ViewState};
+use consistory_session::Opened;
+use consistory_session::scenario::slices::complete;
 use yew::prelude::*;
 
 pub(super) fn fields(form: &Form<'_>, subject: &Subject) -> Html {
@@ -27,8 +28,8 @@ pub(super) fn fields(form: &Form<'_>, subject: &Subject) -> Html {
 /// Shows the experiment's run, with the curve above its timeline.
 fn plot(store: &Store, address: &Address) {
     let is_open = store.link().as_deref() == Some(address.get("run")) && store.course().is_none();
-    if !is_open && let Ok(Subject { run, .. }) = Subject::open(address) {
-        store.show_run(Opened { session: Box::new(run), view: ViewState::default(), notice: None, unmet: Vec::new() });
+    if !is_open && let Ok(Subject { run, .. }) = complete(Subject::open(address)) {
+        store.show_run(Opened::new(run).boxed());
     }
     store.update_view(ViewChange::CloseDialog);
     store.update_view(ViewChange::Futures(Some(address.to_string())));

@@ -71,7 +71,7 @@ pub(super) fn use_subject(store: &Store, address: &Address) -> (Address, Loaded<
         if address.get("run").is_empty() {
             return Err(SessionError::new(Text::key("lab.no-run")));
         }
-        loader.with_protocols(|| Subject::open(&address)).await.map(Rc::new)
+        loader.in_slices(|| Subject::open(&address), &|| true).await.expect("it is not cancelled").map(Rc::new)
     });
     match &subject {
         Some(Ok(loaded)) => (loaded.complete(address.clone()), subject),

@@ -10,7 +10,7 @@ use crate::dialogs::{dialog_colour, download_button};
 use crate::i18n::{self, count};
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::{button, toggle_button};
-use crate::ui::hooks::{Watch, state_setter, use_store};
+use crate::ui::hooks::{Watch, state_setter, use_loaded, use_store};
 use crate::workers::{Job, Status};
 use consistory_kernel::ProcessId;
 use consistory_lab::experiments::{Address, Pick, Report, Tool};
@@ -18,7 +18,6 @@ use consistory_scene::{Arg, Text, text};
 use consistory_session::SessionError;
 use consistory_session::words::Language;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -58,13 +57,9 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
     let found = job.as_ref().and_then(|job| job.experiment().found()).map(Pick::from);
     let start = use_start(&loaded, *is_in_lesson);
     let start_button = start_button(store, loaded.as_ref(), start);
-    let loader = store.loader();
-    use_effect_with(is_running || added.is_some_and(|added| added > 0), move |has_started| {
-        if *has_started {
-            // A run is explained in both languages, because its link may be shared. If this fails, English is used.
-            spawn_local(async move { _ = loader.load_language(Language::Chinese).await });
-        }
-    });
+    let (loader, has_started) = (store.loader(), is_running || added.is_some_and(|added| added > 0));
+    // A run is explained in both languages, because its link may be shared. If this fails, English is used.
+    use_loaded(has_started, move |_| async move { has_started && loader.load_language(Language::Chinese).await });
     let was_running = use_mut_ref(|| None);
     use_effect({
         let on_open = on_open.clone();

@@ -2,7 +2,7 @@
 //! the view.
 
 use crate::store::viewer::Viewer;
-use crate::store::{Dialog, Store};
+use crate::store::{Dialog, RunRequest, Store};
 use crate::ui::elements::{button, dialog_button, symbol_button, text_button, toggle_button};
 use crate::ui::form::{choices, input_value};
 use crate::ui::icons::{Icon, icon};
@@ -11,9 +11,7 @@ use consistory_course::exercise::Topic;
 use consistory_kernel::BranchId;
 use consistory_scene::text;
 use consistory_session::comparison::ComparisonRun;
-use consistory_session::{
-    Command, LiveRun, Opened, Overrides, SessionError, Source, ViewState, codec, open_run, open_saved,
-};
+use consistory_session::{Command, LiveRun, Opened, SessionError, ViewState, codec, open_saved};
 use yew::prelude::*;
 
 /// Renders the toolbar. The calling component must re-render when the store's view changes.
@@ -39,8 +37,8 @@ pub(super) fn toolbar(store: &Store, viewer: Viewer) -> Html {
                     <div class="node-actions">
                         { dialog_button(store, "button", "header.request", Dialog::Request) }
                         { dialog_button(store, "button", "header.faults", Dialog::Faults) }
-                        if let Some(parent) = store.read_run(parent_branch).flatten() {
-                            { button(store, "button", "node-view.beside", store.callback(move |store, _| compare_with(store, parent))) }
+                        if store.read_run(parent_branch).flatten().is_some() {
+                            { button(store, "button", "node-view.beside", store.callback(|store, _| compare_with_parent(store))) }
                         }
                     </div>
                 }
@@ -91,26 +89,24 @@ fn parent_branch(run: &LiveRun) -> Option<BranchId> {
     run.timeline().branches().find(|branch| branch.id == run.timeline().current())?.parent
 }
 
-/// Opens a comparison of the current branch with `branch`. Both are shown as the viewed node sees them.
-fn compare_with(store: &Store, branch: BranchId) {
-    let node = store.viewer().map(|viewer| viewer.node);
-    let Some(saved) = store.snapshot() else { return };
-    match comparison_of_branches(&saved, branch) {
-        Ok(comparison) => {
-            let session = Box::new(comparison);
-            store.show_run(Opened { session, view: ViewState::default(), notice: None, unmet: Vec::new() });
-            store.view_as(node);
-        }
-        Err(problem) => store.show_problem(problem),
-    }
+/// Opens a comparison of the current branch with its parent. Both are shown as the viewed node sees them.
+fn compare_with_parent(store: &Store) {
+    let Some(text) = store.snapshot() else { return };
+    let show = |store: &Store, opened, _: &str| {
+        let node = store.viewer().map(|viewer| viewer.node);
+        store.show_run(opened);
+        store.view_as(node);
+    };
+    let request = RunRequest { text, start: |saved, _| Box::pin(comparison_of_branches(saved.to_owned())), show };
+    store.open_run(request, Box::new(|store, opened| opened.unwrap_or_else(|problem| store.show_problem(problem))));
 }
 
-/// Returns the comparison of `branch` with the current branch of a saved run.
-fn comparison_of_branches(saved: &str, branch: BranchId) -> Result<ComparisonRun, SessionError> {
-    let mut session = open_saved(saved)?.session;
+/// Opens the comparison of the current branch of a saved run with its parent.
+async fn comparison_of_branches(saved: String) -> Result<Opened, SessionError> {
+    let mut session = open_saved(&saved).await?.session;
     let current = session.checked_link(ViewState::default(), codec())?;
-    session.apply(Command::SwitchBranch { branch: branch.0 })?;
-    let other = session.checked_link(ViewState::default(), codec())?;
-    let open = |link: &str| open_run(Source::Address(link), &Overrides::default()).map(|opened| opened.session);
-    Ok(ComparisonRun::of_runs([open(&other)?, open(&current)?]))
+    let BranchId(branch) = session.as_run().and_then(parent_branch).expect("the saved run has the same branches");
+    session.apply(Command::SwitchBranch { branch })?;
+    let parent = session.checked_link(ViewState::default(), codec())?;
+    Ok(Opened::new(ComparisonRun::from_links(&[&parent, &current]).await?).boxed())
 }

@@ -5,18 +5,18 @@ use crate::ui::byzantine::behaviour_buttons;
 use crate::ui::elements::{button, dialog_button, row};
 use crate::ui::form::{choices, input_value};
 use consistory_grading::Kind;
-use consistory_kernel::{DiskOutcome, Edit, ProcessId};
-use consistory_scene::{Status, Text, sort, text};
+use consistory_kernel::{DiskOutcome, Edit, ProcessId, ProcessStatus};
+use consistory_scene::{Text, sort, text};
 use consistory_session::EditCommand;
 use yew::prelude::*;
 
 /// Returns the key of a status's name.
-pub(crate) fn status_word(status: Status) -> &'static str {
+pub(crate) fn status_word(status: ProcessStatus) -> &'static str {
     match status {
-        Status::Up => "status.up",
-        Status::Crashed => "status.crashed",
-        Status::Paused => "status.paused",
-        Status::Absent => "kernel.status.absent",
+        ProcessStatus::Up => "status.up",
+        ProcessStatus::Crashed => "status.crashed",
+        ProcessStatus::Paused => "status.paused",
+        ProcessStatus::Absent => "kernel.status.absent",
     }
 }
 
@@ -34,15 +34,15 @@ pub(crate) fn process_actions(store: &Store, id: ProcessId) -> Html {
     let leave = || edit("action.leave", Edit::Leave(id).into());
     let scene = store.read(|session| session.scene());
     let mut buttons = match scene.status(id) {
-        Some(Status::Absent) => return row(vec![join()]),
-        Some(Status::Up) => vec![
+        Some(ProcessStatus::Absent) => return row(vec![join()]),
+        Some(ProcessStatus::Up) => vec![
             crash(),
             crash_lose_disk(),
             edit("action.pause", Edit::Pause(id).into()),
             edit("action.time-out", Edit::Rearm(id, 0).into()),
         ],
-        Some(Status::Paused) => vec![edit("action.resume", Edit::Resume(id).into()), crash(), crash_lose_disk()],
-        Some(Status::Crashed) => vec![edit("action.restart", Edit::Restart(id).into())],
+        Some(ProcessStatus::Paused) => vec![edit("action.resume", Edit::Resume(id).into()), crash(), crash_lose_disk()],
+        Some(ProcessStatus::Crashed) => vec![edit("action.restart", Edit::Restart(id).into())],
         None if scene.clients.iter().any(|client| client.id == id && client.is_absent) => return row(vec![join()]),
         None => {
             let request = || dialog_button(store, "button", "action.request", Dialog::Request);

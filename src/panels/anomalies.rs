@@ -2,12 +2,13 @@
 
 use crate::store::{Store, View, ViewChange};
 use crate::ui::elements::empty;
-use crate::ui::hooks::{Watch, use_store};
+use crate::ui::hooks::{Watch, use_loaded, use_store};
 use crate::ui::lazy::not_loaded;
 use consistory_scene::{Arg, Text};
 use consistory_session::anomaly_matrix::{self, AnomalyMatrix, Cell, Column, Occurrence, Row};
+use consistory_session::scenario::slices::checkpoint;
 use consistory_session::{SessionError, Topics};
-use wasm_bindgen_futures::spawn_local;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The matrix of the current protocol.
@@ -15,21 +16,13 @@ use yew::prelude::*;
 pub(crate) fn Anomalies() -> Html {
     let store = &use_store(Watch::topics(Topics::TIMELINE));
     let (protocol, parameters) = store.read(|session| (session.protocol(), session.parameters()));
-    let computed = use_state(|| None);
-    let attempts = use_state(|| 0_u32);
-    use_effect_with((protocol, *attempts), {
-        let loader = store.loader();
-        let computed = computed.setter();
-        move |&(protocol, _)| {
-            let Some(matrix) = anomaly_matrix::of(protocol) else { return };
-            // The scenarios of the cells may need code that the current run does not.
-            spawn_local(async move {
-                let cells = loader.with_protocols(|| compute(protocol, matrix)).await;
-                computed.set(Some((matrix, cells)));
-            });
-        }
+    let (attempts, loader) = (use_state(|| 0_u32), store.loader());
+    let computed = use_loaded((protocol, *attempts), move |_| async move {
+        let matrix = anomaly_matrix::of(protocol)?;
+        // The scenarios of the cells may need code that the current run does not.
+        Some((matrix, loader.in_slices(|| compute(protocol, matrix), &|| true).await?.map(Rc::new)))
     });
-    let (matrix, cells) = match &*computed {
+    let (matrix, cells) = match computed.flatten() {
         Some((matrix, Ok(cells))) => (matrix, cells),
         Some((_, Err(_))) => return not_loaded(store, Callback::from(move |_| attempts.set(*attempts + 1))),
         None => return empty(store, "app.loading"),
@@ -61,7 +54,7 @@ pub(crate) fn Anomalies() -> Html {
                     </tr>
                 </thead>
                 <tbody>
-                    for (row, cells) in matrix.rows.iter().zip(cells) {
+                    for (row, cells) in matrix.rows.iter().zip(cells.iter()) {
                         <tr>
                             <th scope="row">{ store.word(row.name) }</th>
                             for (column, cell) in matrix.columns.iter().zip(cells) {
@@ -76,9 +69,14 @@ pub(crate) fn Anomalies() -> Html {
     }
 }
 
-fn compute(protocol: &str, matrix: &AnomalyMatrix) -> Result<Vec<Vec<Cell>>, SessionError> {
-    let cells = |row| matrix.columns.iter().map(|column| anomaly_matrix::cell(protocol, row, column)).collect();
-    matrix.rows.iter().map(cells).collect()
+async fn compute(protocol: &str, matrix: &AnomalyMatrix) -> Result<Vec<Vec<Cell>>, SessionError> {
+    let mut rows = Vec::new();
+    for row in matrix.rows {
+        let cells = matrix.columns.iter().map(|column| anomaly_matrix::cell(protocol, row, column));
+        rows.push(cells.collect::<Result<_, _>>()?);
+        checkpoint().await;
+    }
+    Ok(rows)
 }
 
 /// Returns the symbol of a result, its class and its word key.

@@ -5,7 +5,7 @@ use super::{Panel, Store, View, ViewChange};
 use consistory_kernel::{ProcessId, StepId};
 use consistory_scene::diagram::Diagram;
 use consistory_session::causes::{Answer, Cause, subject_text, why};
-use consistory_session::{Command, Selection, Session, question_of, with_question};
+use consistory_session::{Command, Selection, question_of, with_question};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 

@@ -5,13 +5,15 @@
 
 use super::budget::Budget;
 use super::listeners::Listeners;
+use super::loader::TASK_MS;
 use super::pace::Pace;
+use super::replay::Version;
 use super::view::SPEED_FOR_LONG_RUNS;
 use super::{NoticeKind, SPEEDS, Store, ViewChange, WeakStore};
 use consistory_kernel::Time;
 use consistory_scene::Text;
 use consistory_session::scenario::TIME_MAX;
-use consistory_session::{Command, SessionError, Topics};
+use consistory_session::{Command, Session, SessionError, Topics};
 use gloo::utils::window;
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::JsCast;
@@ -20,11 +22,12 @@ use wasm_bindgen::closure::Closure;
 /// The maximum real time that one frame catches up on, in milliseconds, so that a run does not jump after its tab was
 /// hidden.
 const FRAME_MAX_MS: f64 = 100.0;
-/// The number of events between two checks of the budget. They take a few tenths of a millisecond.
+/// The most events between two checks of the budget. The first batches are smaller, because events may be slow.
 const EVENTS_PER_BATCH: u32 = 100;
 
 /// The animation frame callback, which receives the real time in milliseconds.
 type FrameCallback = Closure<dyn FnMut(f64)>;
+type Preparation = fn(&dyn Session) -> bool;
 
 /// Virtual time, driven by the browser's frames.
 #[derive(Default)]
@@ -51,6 +54,10 @@ pub(crate) struct Clock {
     /// Called with the cursor's time at most ten times a second during playback, and after each change while paused.
     pub(crate) ticks: Listeners<Time>,
     pace: Pace,
+    /// Works for a short time on what the run needs in order to continue. Returns whether more is left to do.
+    pub(crate) preparation: Cell<Option<Preparation>>,
+    /// The version of the run for which that work is done.
+    prepared: Cell<Option<Version>>,
     /// The store whose clock drives this one and requests frames for both.
     leader: RefCell<Option<WeakStore>>,
 }
@@ -108,7 +115,11 @@ impl Clock {
             store.update_view(ViewChange::Play(false));
         }
         let (playing, speed) = store.read_view(|view| (view.playing, view.speed));
-        if playing {
+        if let Some(to) = self.pace.destination.take() {
+            store.seek_gradually(to);
+        } else if self.prepare(store) {
+            self.request_frame(store);
+        } else if playing {
             self.play(store, at, speed);
         } else {
             self.last.set(None);
@@ -122,6 +133,21 @@ impl Clock {
         if (playing && !is_idle) || self.pending.get() != Topics::NONE {
             self.request_frame(store);
         }
+    }
+
+    /// Returns whether simulating the run any further would first have to do all of its preparation.
+    pub(super) fn is_preparing(&self, store: &Store) -> bool {
+        self.preparation.get().is_some() && self.prepared.get() != store.version()
+    }
+
+    /// Continues the run's preparation, and returns whether more is left to do.
+    fn prepare(&self, store: &Store) -> bool {
+        if self.is_preparing(store) && self.preparation.get().is_some_and(|prepare| !store.read(prepare)) {
+            self.prepared.set(store.version());
+            // The caption has waited for this.
+            self.pending.set(self.pending.get().and(Topics::FEED));
+        }
+        self.is_preparing(store)
     }
 
     fn play(&self, store: &Store, at: f64, speed: usize) {
@@ -144,9 +170,8 @@ impl Clock {
         )]
         let elapsed = exact.floor() as Time;
         let target = (store.read(|session| session.now()) + elapsed).min(limit).min(TIME_MAX);
-        match advance(store, target, budget.limits().simulation_ms, self.pending.get()) {
-            Ok(topics) => {
-                self.pending.set(topics);
+        match advance(store, target, budget.limits().simulation_ms) {
+            Ok(_) => {
                 let now = store.read(|session| session.now());
                 if now >= TIME_MAX {
                     store.update_view(ViewChange::Play(false));
@@ -203,21 +228,34 @@ impl Drop for Clock {
     }
 }
 
-/// Advances towards `target` in batches of events until `budget` milliseconds are spent. Returns the changed topics
-/// without notifying their subscribers: the clock collects a frame's topics and notifies them once.
-fn advance(store: &Store, target: Time, budget: f64, mut topics: Topics) -> Result<Topics, SessionError> {
-    let clock = window().performance();
-    let started = clock.as_ref().map_or(0.0, web_sys::Performance::now);
-    loop {
-        let has_arrived =
-            store.read(|session| session.now() >= target && session.next_event().is_none_or(|next| next > target));
-        if has_arrived {
-            return Ok(topics);
+impl Store {
+    /// Seeks to a time. If it takes long to simulate the run that far, the cursor gets there over several frames.
+    pub(crate) fn seek_gradually(&self, to: Time) {
+        let (clock, known) = (self.clock(), self.read(|session| session.timeline_outline().until));
+        if to > known && self.read_view(|view| view.question.is_none()) {
+            self.apply(Command::Seek { to: known });
+            let is_unfinished = clock.prepare(self) || advance(self, to.min(TIME_MAX), TASK_MS) == Ok(false);
+            self.notify_topics(clock.pending.take());
+            if is_unfinished {
+                return clock.pace.destination.set(Some(to));
+            }
         }
-        topics = topics.and(store.apply_up_to_question(Command::Play { to: target, events: EVENTS_PER_BATCH })?);
-        let spent = clock.as_ref().map_or(0.0, |clock| clock.now() - started);
-        if spent > budget {
-            return Ok(topics);
-        }
+        self.apply(Command::Seek { to });
     }
+}
+
+/// Advances towards `target` in batches of events until `budget` milliseconds are spent, and returns whether it has
+/// arrived. The clock collects the changed topics, so that their subscribers are notified once.
+fn advance(store: &Store, target: Time, budget: f64) -> Result<bool, SessionError> {
+    let (clock, pending) = (window().performance(), &store.clock().pending);
+    let now = || clock.as_ref().map_or(0.0, web_sys::Performance::now);
+    let (started, mut events) = (now(), 1);
+    while store.read(|session| session.now() < target || session.next_event().is_some_and(|next| next <= target)) {
+        pending.set(pending.get().and(store.apply_up_to_question(Command::Play { to: target, events })?));
+        if now() - started > budget {
+            return Ok(false);
+        }
+        events = EVENTS_PER_BATCH.min(2 * events);
+    }
+    Ok(true)
 }

@@ -6,7 +6,7 @@ use super::{Dialog, Mode, Store, ViewChange};
 use crate::browser::url;
 use consistory_grading::Kind;
 use consistory_scene::Text;
-use consistory_session::{Command, Direction, EditCommand, Opened, Session, SessionError, Topics, open_scenario};
+use consistory_session::{Command, Direction, EditCommand, Opened, Session, SessionError, Topics};
 use std::rc::Rc;
 
 /// Returns why an edit of the run is not allowed, if it is not. Without an edit, it is asked about restarting the run.
@@ -77,13 +77,7 @@ impl Store {
         }
     }
 
-    /// Starts a variant of the current run, such as one with another parameter, from scenario text. This does not leave
-    /// the course.
-    pub(crate) fn try_variant(&self, text: &str) -> Result<(), SessionError> {
-        self.show_variant(open_scenario(text)?)
-    }
-
-    /// Does the same with a run that has been opened.
+    /// Shows a variant of the current run, such as one with another parameter. This does not leave the course.
     pub(crate) fn show_variant(&self, opened: Opened) -> Result<(), SessionError> {
         if self.course().is_none() {
             self.show_run(opened);

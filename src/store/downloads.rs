@@ -30,10 +30,8 @@ impl Store {
         let request = self.supersede_open_requests();
         let store = self.clone();
         start_now(Box::pin(async move {
-            let notice_timer = store.show_loading_soon();
-            let has_arrived = store.load_library().await && (store.loader().page)(page).await.is_some();
-            drop(notice_timer);
-            store.dismiss_notice(NoticeKind::Loading);
+            let download = async { store.load_library().await && (store.loader().page)(page).await.is_some() };
+            let has_arrived = store.with_loading_notice(download).await;
             if store.0.open_requests.get() != request {
                 return;
             }
@@ -46,13 +44,14 @@ impl Store {
         }));
     }
 
-    /// Shows a loading notice after a delay, unless the returned timeout is dropped first.
-    pub(crate) fn show_loading_soon(&self) -> Timeout {
-        let store = self.clone();
-        let show = move || {
-            store.update_view(ViewChange::Notice(NoticeKind::Loading, SessionError::new(Text::key("app.loading"))));
-        };
-        Timeout::new(SLOW_MS, show)
+    /// Awaits some work, and shows a loading notice while that takes long.
+    pub(crate) async fn with_loading_notice<T>(&self, work: impl Future<Output = T>) -> T {
+        let (store, notice) = (self.clone(), SessionError::new(Text::key("app.loading")));
+        let timer = Timeout::new(SLOW_MS, move || store.update_view(ViewChange::Notice(NoticeKind::Loading, notice)));
+        let result = work.await;
+        drop(timer);
+        self.dismiss_notice(NoticeKind::Loading);
+        result
     }
 
     /// Shows that a download has failed. The notice's button repeats every request that has failed since it appeared.

@@ -5,9 +5,12 @@
 
 use super::undo::State;
 use super::{Mode, Store, ViewChange};
-use consistory_kernel::Edit;
+use consistory_kernel::{Edit, Moment};
 use consistory_session::sandbox::{ActionId, Revision, Takeover};
 use consistory_session::{Command, EditCommand, LiveRun, Session, SessionError, Topics};
+
+/// The most events that are simulated again in one piece after an action has been removed.
+const REPLAYED_AT_ONCE: u32 = 10_000;
 
 /// An action that consists of several edits.
 #[derive(Clone, Copy)]
@@ -127,7 +130,18 @@ impl Store {
 
     /// Removes or restores actions. A problem becomes a notice.
     pub(crate) fn revise(&self, revision: Revision) {
-        if let Some(Err(problem)) = self.change_undoably(|run| run.revise(revision)) {
+        let (now, events) = self.read(|session| (session.now(), session.step().0));
+        let replays_gradually = events > REPLAYED_AT_ONCE && revision != Revision::DropAll && !self.is_by_hand();
+        let result = self.change_undoably(|run| {
+            if replays_gradually {
+                run.seek(Moment::after(0));
+            }
+            run.revise(revision)
+        });
+        if replays_gradually {
+            self.seek_gradually(now);
+        }
+        if let Some(Err(problem)) = result {
             self.show_problem(problem);
         }
     }

@@ -5,17 +5,19 @@
 //!
 //! This module keeps the narrator ahead of the cursor, and moves the cursor from step to step.
 
+use super::loader::TASK_MS;
 use super::pace::{Goal, pauses_at_narration, shows_steps};
 use super::replay::Version;
 use super::view::{SPEED_DEFAULT, SPEED_FOR_LONG_RUNS};
 use super::{Store, ViewChange};
+use crate::workers::deadline;
 use consistory_kernel::{StepId, Time};
 use consistory_session::narration::{Ending, Narrator, Present, Step, unwritten};
 use consistory_session::{Command, Direction, LiveRun, Session, Topics};
 use gloo::timers::callback::Timeout;
 
-/// The number of events that are narrated in one task. Up to as many again are narrated to reach the cursor.
-const EVENTS_PER_TASK: u32 = 2_000;
+/// The number of events that are narrated between two looks at the clock.
+const EVENTS_PER_BATCH: u32 = 16;
 /// Beyond this many events, narrating would slow down a drag of the timeline.
 const DRAGGED_EVENTS_MAX: u32 = 1_000;
 
@@ -102,6 +104,11 @@ impl Store {
         present.as_ref().map(read)
     }
 
+    /// Does the same if a client is waiting, and otherwise saves the work.
+    pub(crate) fn read_wait<R>(&self, read: impl FnOnce(&Present) -> Option<R>) -> Option<R> {
+        self.read_run(Present::has_wait)?.then(|| self.read_present(read))??
+    }
+
     /// Narrates up to the cursor and beyond, and returns the cursor's position among the steps. Returns `None` if the
     /// run gets no generated steps, or plays too fast for anyone to read them.
     pub(crate) fn generated_position(&self) -> Option<Position> {
@@ -118,6 +125,11 @@ impl Store {
         }
         let version = self.version()?;
         let position = self.read_run(|run| self.look_ahead(run, version)).flatten()?;
+        if position.is_pending != self.read_view(|view| view.is_narrating) {
+            // Later, because the callers are being rendered.
+            let (store, is_pending) = (self.clone(), position.is_pending);
+            Timeout::new(0, move || store.edit_view(|view| view.is_narrating = is_pending)).forget();
+        }
         let has_reached_first_step = position.number > 0;
         // Playback hurries to the next step, unless the user has slowed it down to see every message.
         let may_hurry = playing && speed >= SPEED_DEFAULT && has_reached_first_step;
@@ -127,13 +139,16 @@ impl Store {
         Some(position)
     }
 
-    /// Narrates a limited number of further events, and returns the cursor's position among the steps.
+    /// Narrates further events for a limited time, and returns the cursor's position among the steps.
     fn look_ahead(&self, run: &LiveRun, version: Version) -> Option<Position> {
         let pending = Position { is_pending: true, ..Position::default() };
-        if run.step().0 > DRAGGED_EVENTS_MAX && self.read_view(|view| view.is_dragging) {
+        let is_moving = self.read_view(|view| view.is_dragging) || self.clock().pace().destination.get().is_some();
+        if run.step().0 > DRAGGED_EVENTS_MAX && is_moving || self.clock().is_preparing(self) {
             return Some(pending);
         }
         let mut slot = self.0.generated.borrow_mut();
+        // The task that opens a run has much else to do.
+        let is_late = deadline(if slot.is_none() { TASK_MS / 10.0 } else { TASK_MS });
         let is_reusable = slot.as_ref().is_some_and(|cached| cached.version == version && cached.narrator.covers(run));
         if !is_reusable {
             let narrator = Narrator::new(run)?;
@@ -141,13 +156,11 @@ impl Store {
         }
         let generated = slot.as_mut()?;
         let count_before = generated.narrator.steps().len();
-        // The task that opens or changes a run has much else to do.
-        let events = if generated.is_waiting { 0 } else { EVENTS_PER_TASK / if is_reusable { 1 } else { 4 } };
-        let is_pending = generated.narrator.events_behind(run) > EVENTS_PER_TASK;
-        if is_pending {
-            generated.narrator.advance(events);
+        let mut is_done = generated.narrator.look_ahead(run, 0);
+        while !is_done && !generated.is_waiting && !is_late() {
+            is_done = generated.narrator.look_ahead(run, EVENTS_PER_BATCH);
         }
-        let is_done = !is_pending && generated.narrator.look_ahead(run, events);
+        let is_pending = !is_done && generated.narrator.is_behind(run);
         if !generated.is_waiting && (!is_done || generated.narrator.steps().len() != count_before) {
             // The notification makes the timeline draw the new steps. It also makes the caption ask for its position
             // again, which continues the narration.

@@ -38,7 +38,9 @@ pub(crate) type Render = fn() -> Html;
 /// How long the pointer must rest on a protocol before it is prefetched, in milliseconds.
 const HOVER_MS: u32 = 120;
 /// How long a simulation may keep the browser from painting and handling input, in milliseconds.
-const TASK_MS: f64 = 20.0;
+pub(crate) const TASK_MS: f64 = 20.0;
+/// The same for grading and testing, which render their progress after every task.
+pub(crate) const JOB_TASK_MS: f64 = 40.0;
 
 /// A part of the page that replaces the current view.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -202,12 +204,7 @@ impl Loader {
         self,
         attempt: impl Fn() -> Result<T, SessionError>,
     ) -> Result<T, SessionError> {
-        loop {
-            match attempt() {
-                Err(problem) if self.load_missing(&problem).await => {}
-                result => return result,
-            }
-        }
+        self.in_slices(|| std::future::ready(attempt()), &|| true).await.expect("it is not cancelled")
     }
 
     /// Executes a simulation in short tasks, and returns `None` once it is no longer wanted. If it fails for lack of code,
@@ -218,7 +215,7 @@ impl Loader {
         is_wanted: &dyn Fn() -> bool,
     ) -> Option<F::Output> {
         loop {
-            match in_short_tasks(start(), is_wanted).await? {
+            match in_short_tasks(Box::pin(start()), is_wanted).await? {
                 Err(problem) if self.load_missing(&problem).await => {}
                 result => return Some(result).filter(|_| is_wanted()),
             }

@@ -80,15 +80,15 @@ impl Store {
     pub(crate) fn open_run(&self, RunRequest { text, start, show }: RunRequest, done: Done) {
         let (store, request) = (self.clone(), self.supersede_open_requests());
         start_now(Box::pin(async move {
-            let notice_timer = store.show_loading_soon();
-            // Only the address of a gallery scenario opens without the library.
-            if needs_full_open(&text) {
-                store.load_library().await;
-            }
             let is_latest = || store.0.open_requests.get() == request;
-            let opened = store.loader().in_slices(|| start(&text, store.library()), &is_latest).await;
-            drop(notice_timer);
-            store.dismiss_notice(NoticeKind::Loading);
+            let opening = async {
+                // Only the address of a gallery scenario opens without the library.
+                if needs_full_open(&text) {
+                    store.load_library().await;
+                }
+                store.loader().in_slices(|| start(&text, store.library()), &is_latest).await
+            };
+            let opened = store.with_loading_notice(opening).await;
             done(&store, opened.map_or(Ok(()), |opened| opened.map(|opened| show(&store, opened, &text))));
         }));
     }
@@ -123,12 +123,9 @@ impl Store {
             if store.library().is_none() && (needs_full_open(&fragment) || url::history_state().is_some()) {
                 store.load_library().await;
             }
-            let notice_timer = store.show_loading_soon();
             let is_current = || url::fragment() == fragment && url::names_run();
-            let opened = store.loader().in_slices(|| restore_fragment(&fragment, store.library()), &is_current).await;
-            drop(notice_timer);
-            store.dismiss_notice(NoticeKind::Loading);
-            let Some(opened) = opened else { return };
+            let opening = store.loader().in_slices(|| restore_fragment(&fragment, store.library()), &is_current);
+            let Some(opened) = store.with_loading_notice(opening).await else { return };
             // Any earlier, and autosave would overwrite the URL with the run that is still shown.
             store.0.address.read();
             if store.read_view(|view| view.dialog.is_some_and(Dialog::is_page)) {

@@ -54,6 +54,8 @@ pub(crate) struct Pace {
     looped: Cell<Option<TimeRange>>,
     /// A time at which playback pauses, such as the end of a lesson's step.
     stop: Cell<Option<Time>>,
+    /// The time that [`Store::seek_gradually`] has yet to reach.
+    pub(super) destination: Cell<Option<Time>>,
 }
 
 /// The place of a generated step.
@@ -104,6 +106,7 @@ impl Pace {
     pub(crate) fn reset(&self) {
         self.next_pause.set(None);
         self.idle.set(None);
+        self.destination.set(None);
         self.end_approach();
     }
 

@@ -51,6 +51,8 @@ pub(crate) struct View {
     pub(crate) wants_exam_figure: bool,
     /// Whether the user is dragging the playhead.
     pub(crate) is_dragging: bool,
+    /// Whether the narrator has yet to reach the cursor. The figure then lacks the subject of the caption.
+    pub(crate) is_narrating: bool,
     /// Whether playback resumes when the dialog closes.
     pub(crate) resumes: bool,
     /// Notices, oldest first.

@@ -40,7 +40,7 @@ pub(crate) fn caption(store: &Store) -> Option<GeneratedCaption> {
 
     let step = if is_over || defers_to_diagram { None } else { position.current.as_ref() };
     // Paused some time after a step, the caption describes the present if a client is waiting.
-    let wait = step.filter(|step| !playing && step.time < now).and_then(|_| store.read_present(Present::wait)?);
+    let wait = step.filter(|step| !playing && step.time < now).and_then(|_| store.read_wait(Present::wait));
     let explained_step = step.filter(|step| !step.causes.is_empty()).map(|step| Selection::Step(step.change.event));
     let violation = || store.read_run(|run| parse_subject(run, "violation")).flatten();
     let subject = wait.as_ref().map(|(client, _)| Selection::Process(*client)).or(explained_step);
@@ -117,7 +117,7 @@ fn subject(store: &Store) -> Option<Subject> {
     let (now, is_at_violation) = store.read(|session| (session.now(), session.is_at_violation()));
     let is_after_step = position.is_past_end || position.current.as_ref().is_none_or(|step| step.time < now);
     let describes_present = is_after_step && !store.read_view(|view| view.playing);
-    let waiting = describes_present.then(|| store.read_present(Present::waiting_client)?).flatten();
+    let waiting = describes_present.then(|| store.read_wait(Present::waiting_client)).flatten();
     let subject = waiting.map(Subject::Wait).or(position.current.map(|step| Subject::Step(Box::new(step))));
     subject.filter(|_| !is_at_violation)
 }

@@ -1,8 +1,8 @@
 //! The layout of the timeline's track: its span, its axis ticks and non-overlapping marks. It does not depend on the
 //! browser.
 
-use consistory_kernel::{MS, Time};
-use consistory_scene::{MarkKind, TimelineMark, sort};
+use consistory_kernel::{MS, MarkKind, Time};
+use consistory_scene::{TimelineMark, sort};
 
 /// The minimum span of the track, which keeps the first events of a run from jumping around.
 pub(super) const SPAN_MIN: Time = 400 * MS;
@@ -188,8 +188,8 @@ mod tests {
     use super::{
         NARRATED_SPAN_MIN, SPAN_MIN, cluster, dots, percent, scaled_position, snap, span, ticks, time_at, x_of,
     };
-    use consistory_kernel::{MS, StepId, Time};
-    use consistory_scene::{MarkKind, Text, TimelineMark};
+    use consistory_kernel::{MS, MarkKind, StepId, Time};
+    use consistory_scene::{Text, TimelineMark};
 
     fn mark(number: u32, time: Time, kind: MarkKind) -> TimelineMark {
         TimelineMark { step: StepId(number), time, kind, label: Text::plain("n1"), says: Text::plain("n1"), more: 0 }

@@ -34,7 +34,7 @@ impl Drag {
     /// Seeks to the pointer's last position, if it has moved.
     pub(crate) fn seek(&self) {
         if let Some(to) = self.target.take() {
-            self.store.apply(Command::Seek { to });
+            self.store.seek_gradually(to);
         }
     }
 
@@ -127,7 +127,11 @@ pub(crate) fn scrubber(
         let Some(command) = key_command(&event, now, span, until) else { return };
         event.prevent_default();
         event.stop_propagation();
-        store.navigate(command);
+        store.update_view(ViewChange::Play(false));
+        match command {
+            Command::Seek { to } => store.seek_gradually(to),
+            other => store.apply(other),
+        }
     });
     html! {
         <div

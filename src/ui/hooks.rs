@@ -5,6 +5,8 @@ use crate::store::Store;
 use crate::store::listeners::Subscription;
 use consistory_kernel::PlayMode;
 use consistory_session::Topics;
+use consistory_session::scenario::slices::next_slice;
+use gloo::timers::callback::Timeout;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -131,7 +133,7 @@ pub(crate) fn use_play_mode(store: &Store) -> Option<PlayMode> {
     store.play_mode()
 }
 
-/// Loads a value whenever its key changes. Returns `None` while it is being loaded.
+/// Loads a value whenever its key changes. Returns `None` while it is being loaded, unless that needs no wait.
 #[hook]
 pub(crate) fn use_loaded<K, T, L, F>(key: K, load: L) -> Option<T>
 where
@@ -143,12 +145,14 @@ where
     let update = use_force_update();
     let slot = use_memo(key, |key| {
         let slot = Rc::new(RefCell::new(None));
-        let loading = load(key.clone());
-        let target = slot.clone();
-        spawn_local(async move {
-            target.replace(Some(loading.await));
-            update.force_update();
-        });
+        let (mut loading, target) = (Box::pin(load(key.clone())), slot.clone());
+        slot.replace(next_slice(loading.as_mut()));
+        if slot.borrow().is_none() {
+            spawn_local(async move {
+                target.replace(Some(loading.await));
+                update.force_update();
+            });
+        }
         slot
     });
     slot.borrow().clone()
@@ -159,6 +163,21 @@ where
 pub(crate) fn use_has_had_frame() -> bool {
     // A timer, because a hidden page gets no animation frames.
     use_loaded((), |()| gloo_timers::future::TimeoutFuture::new(FRAME_MS)).is_some()
+}
+
+/// Returns how many of `total` items to render. That grows by at most `per_frame` from one frame to the next.
+#[hook]
+pub(crate) fn use_growing_count(total: usize, per_frame: usize) -> usize {
+    let (painted, update) = (use_ref(Cell::<usize>::default), use_force_update());
+    let count = total.min(painted.get() + per_frame);
+    use_effect_with((count, total), move |_| {
+        let timer = Timeout::new(FRAME_MS, move || {
+            painted.set(count);
+            (count < total).then(|| update.force_update());
+        });
+        move || drop(timer)
+    });
+    count
 }
 
 /// Returns a callback that sets a state to the value that it derives from its input.

@@ -3,6 +3,7 @@
 use crate::output::{CliError, note};
 use crate::source::Loaded;
 use consistory_scene::Text;
+use consistory_session::scenario::slices::complete;
 use consistory_session::words::{Language, sentence_with};
 use consistory_session::{LiveRun, Opened, Overrides, Session, SessionError};
 use consistory_sql::report::Report;
@@ -52,7 +53,7 @@ pub(crate) fn in_english(error: SessionError) -> SessionError {
 pub(crate) fn open(text: &str, overrides: &Overrides) -> Result<(Opened<LiveRun>, Report), SessionError> {
     let (script, overrides) = read(text, overrides, Script::read)?;
     let mut opened = script.open(&overrides)?;
-    let mut report = Report::new(&script, &mut opened.session)?;
+    let mut report = complete(Report::new(&script, &mut opened.session))?;
     plans::add_notes(&mut report, &script, &overrides)?;
     IS_CONTRADICTED.fetch_or(report.is_contradicted(), Ordering::Relaxed);
     Ok((opened, report))

@@ -2,10 +2,9 @@
 
 use crate::scenarios::{is_crowd, open_listed, seek};
 use crate::statements::{pick, protocol_statements};
-use consistory_kernel::{Chooser, Edit, MS, ProcessId, Purpose, Time};
+use consistory_kernel::{Chooser, Edit, MS, ParameterKind, ProcessId, ProcessStatus, Purpose, Time};
 use consistory_sampling as sampling;
-use consistory_scene::{Card, Status};
-use consistory_session::scenario::parameters::ParameterType;
+use consistory_scene::Card;
 use consistory_session::{Command, EditCommand, GalleryItem, LiveRun, Session, scenarios_of};
 
 /// How long the user watches after an action, in milliseconds.
@@ -122,8 +121,8 @@ impl RandomPlay {
     fn repair(&mut self) -> EditCommand {
         let scene = self.session.scene();
         let repair = |card: &Card| match card.status {
-            Status::Crashed => Some(Edit::Restart(card.id).into()),
-            Status::Paused => Some(Edit::Resume(card.id).into()),
+            ProcessStatus::Crashed => Some(Edit::Restart(card.id).into()),
+            ProcessStatus::Paused => Some(Edit::Resume(card.id).into()),
             _ => None,
         };
         scene.cards.iter().find_map(repair).unwrap_or(Edit::Heal.into())
@@ -161,7 +160,7 @@ impl RandomPlay {
     fn setting(&mut self) -> EditCommand {
         let mut settings: Vec<String> = SETTINGS.map(str::to_owned).into();
         for parameter in self.session.parameters().iter().filter(|parameter| parameter.live) {
-            if let ParameterType::Choice { choices } = parameter.kind {
+            if let ParameterKind::Choice(choices) = parameter.kind {
                 settings.extend(choices.iter().map(|choice| format!("{}={}", parameter.name, choice.name)));
             }
         }

@@ -5,9 +5,7 @@ use crate::browser::url;
 use crate::store::Store;
 use consistory_scene::Text;
 use consistory_session::comparison::Comparison;
-use consistory_session::{
-    Opened, Session, SessionError, Source, ViewState, codec, open_in_slices, open_saved_in_slices,
-};
+use consistory_session::{Opened, Session, SessionError, Source, ViewState, codec, open_in_slices, open_saved};
 
 /// What a history entry holds besides its URL.
 #[derive(Debug, PartialEq, Eq)]
@@ -75,7 +73,7 @@ pub(crate) async fn open(fragment: &str) -> Result<Opened, SessionError> {
 
 async fn open_state(state: &str) -> Option<Result<Opened, SessionError>> {
     if let Some(run) = state.strip_prefix(RUN) {
-        return Some(open_saved_in_slices(run).await);
+        return Some(open_saved(run).await);
     }
     if let Some(comparison) = state.strip_prefix(COMPARISON) {
         return Some(open_in_slices(Source::Text(comparison)).await);
@@ -101,6 +99,6 @@ pub(crate) async fn decode(text: &str) -> Result<Opened, SessionError> {
     } else if text.starts_with('#') {
         open(text).await
     } else {
-        open_saved_in_slices(text).await
+        open_saved(text).await
     }
 }

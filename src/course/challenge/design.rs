@@ -10,9 +10,10 @@ use crate::ui::form::{choices, input_value};
 use crate::ui::hooks::{Watch, state_setter, state_updater, use_store};
 use consistory_course::{Finding, Score};
 use consistory_grading::Trial;
+use consistory_kernel::ParameterKind;
 use consistory_scene::{Arg, Text, text};
 use consistory_session::words::args::plain;
-use consistory_session::{ParameterType, SessionError, Topics};
+use consistory_session::{SessionError, Topics};
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -124,8 +125,7 @@ fn parameters(store: &Store, task: &Task, choice: &UseStateHandle<Choice>) -> Ht
     let field = |(index, (name, values)): (usize, &(String, Vec<String>))| {
         let chosen = choice.get(index).map_or("", |(_, value)| value);
         let info = known.iter().find(|info| info.name == name);
-        let named =
-            if let Some(ParameterType::Choice { choices }) = info.map(|info| &info.kind) { *choices } else { &[] };
+        let named = if let Some(ParameterKind::Choice(choices)) = info.map(|info| info.kind) { choices } else { &[] };
         let label = |value: &String| {
             let choice = named.iter().find(|choice| choice.name == value);
             choice.map_or_else(|| value.clone(), |choice| store.word(choice.label))

@@ -4,7 +4,7 @@ use super::assignment::Assignment;
 use super::hand_ins;
 use crate::browser::cancellation::CancelOnDrop;
 use crate::store::Store;
-use crate::store::loader::download_failed;
+use crate::store::loader::{JOB_TASK_MS, download_failed};
 use consistory_course::hand_in::{WrongAnswer, common_wrong_answers};
 use consistory_grading::report::Row;
 use consistory_grading::spreadsheet::Options;
@@ -16,8 +16,6 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// How long grading runs before the page may respond, in milliseconds.
-const SLICE_MS: f64 = 50.0;
 /// The pause after a change, such as a typed character, before grading starts, in milliseconds.
 const PAUSE_MS: u32 = 200;
 
@@ -177,7 +175,7 @@ async fn grade_runs(
     let mut rows = Vec::with_capacity(submissions.len());
     let mut slice_start = 0.0;
     for submission in submissions {
-        if js_sys::Date::now() - slice_start > SLICE_MS {
+        if js_sys::Date::now() - slice_start > JOB_TASK_MS {
             TimeoutFuture::new(0).await;
             if !proceed(rows.len()) {
                 return None;

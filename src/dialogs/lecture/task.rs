@@ -8,18 +8,16 @@ use crate::browser::cancellation::CancellationToken;
 use crate::browser::files::download;
 use crate::browser::raster::{PNG_SCALE, Raster};
 use crate::dialogs::download::dialog_colours;
+use crate::store::loader::in_short_tasks;
 use crate::store::{Store, View};
-use consistory_kernel::Time;
+use consistory_kernel::{Moment, Time};
 use consistory_scene::Text;
 use consistory_session::export::svg::{Animation, Slides, embed_font};
 use consistory_session::export::{Format, Wording};
-use consistory_session::{Command, Session, SessionError, ViewState, codec, open_saved};
+use consistory_session::{Session, SessionError, ViewState, codec, open_saved};
 use gloo_timers::future::TimeoutFuture;
 use std::rc::Rc;
 use yew::Callback;
-
-/// The number of events that are simulated before the browser gets a turn.
-const EVENTS_PER_TASK: u32 = 2_000;
 
 #[derive(Clone)]
 pub(super) enum Request {
@@ -75,7 +73,8 @@ impl Task {
     pub(super) async fn run(&self, store: &Store, request: &Request) -> Result<Option<Saved>, Stop> {
         self.yield_to_browser().await?;
         let saved = store.read(|session| session.save(ViewState::default(), codec())).unwrap_or_default();
-        let mut copy = open_saved(&saved).map_err(|_| failed("lecture.not-copied"))?.session;
+        let copy = in_short_tasks(open_saved(&saved), &|| self.check().is_ok()).await;
+        let mut copy = copy.ok_or(Stop::Cancelled)?.map_err(|_| failed("lecture.not-copied"))?.session;
         let generated = super::generated_lines(store);
         if let Some(run) = copy.as_run_mut().filter(|_| !generated.is_empty()) {
             run.adopt_steps(&generated, &|_, text| store.text(text));
@@ -164,17 +163,10 @@ impl Task {
         encoder.finish().map_err(|_| failed("lecture.failed"))
     }
 
-    /// Moves the cursor to a time, but not past the walkthrough step at that time. Only going forward can require a long
-    /// simulation, which is done in parts.
+    /// Moves the cursor to a time, but not past the walkthrough step at that time.
     async fn seek(&self, run: &mut dyn Session, to: Time) -> Result<(), Stop> {
-        while run.now() <= to {
-            let before = run.step().0;
-            run.apply(Command::Play { to, events: EVENTS_PER_TASK })?;
-            if run.step().0 - before < EVENTS_PER_TASK {
-                break;
-            }
-            self.yield_to_browser().await?;
-        }
+        let seeking = run.as_run_mut().expect("a saved run is a single one").seek_in_slices(Moment::after(to));
+        in_short_tasks(seeking, &|| self.check().is_ok()).await.ok_or(Stop::Cancelled)?;
         run.seek_to_step(to)?;
         Ok(())
     }

@@ -16,9 +16,6 @@ use consistory_session::{Command, Selection, Topics};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The number of histories whose verdicts are cached: those of both branches, before and after the last change.
-const CACHE_SIZE: usize = 4;
-
 /// The label keys of the metrics, in row order.
 const METRICS: [&str; 11] = [
     "compare.ok",
@@ -141,7 +138,7 @@ pub(super) fn Branches() -> Html {
         // Verdicts do not depend on faults.
         [one, other].map(|future| Rc::new(ClientHistory::from_events(future.turns.clone(), *object, &[])))
     });
-    let verdicts = use_verdicts(histories.iter().flatten().cloned().collect(), CACHE_SIZE);
+    let verdicts = use_verdicts(store, histories.iter().flatten().cloned().collect());
 
     let (Some((comparison, nodes)), Some(histories)) = (found, histories) else {
         return empty(store, "compare.one-branch");

@@ -126,7 +126,7 @@ pub(crate) fn History() -> Html {
     let store = &use_store(Watch::topics(Topics::FEED).and_view());
     let chosen = use_state_eq(|| None::<String>);
     let history = Rc::new(history_of(store));
-    let verdicts = verdicts::use_verdicts(vec![history.clone()], 1).remove(0);
+    let verdicts = verdicts::use_verdicts(store, vec![history.clone()]).remove(0);
     let tools = html! {
         <div class="actions">
             { edit_link(store, &history, &|id| store.process_name(id)) }

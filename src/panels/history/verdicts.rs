@@ -1,13 +1,16 @@
 //! The verdict for each consistency model, strongest first. Clicking one marks its operations in the figure.
 
 use crate::store::Store;
+use crate::store::loader::in_short_tasks;
 use consistory_scene::Text;
 use consistory_session::analysis::figure;
-use consistory_session::analysis::verdicts::{ModelVerdict, Verdicts, check_history};
+use consistory_session::analysis::verdicts::{IncrementalChecker, ModelVerdict, Verdicts};
+use consistory_session::scenario::slices::checkpoint;
 use consistory_session::views::history::ClientHistory;
-use gloo::timers::callback::Timeout;
+use gloo_timers::future::TimeoutFuture;
 use std::cell::Cell;
 use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -19,36 +22,57 @@ pub(crate) struct CheckedHistory {
 }
 
 impl CheckedHistory {
-    pub(crate) fn of(history: Rc<ClientHistory>) -> Self {
-        Self { verdicts: Rc::new(check_history(&history)), history }
+    async fn of(history: Rc<ClientHistory>) -> Self {
+        let mut checker = IncrementalChecker::default();
+        while checker.step(&history) {
+            checkpoint().await;
+        }
+        Self { verdicts: Rc::new(checker.verdicts()), history }
     }
 }
 
-/// Returns the verdicts on each history once they are known, and caches those on the last `cache_size` histories. Each
-/// check runs in a task of its own, so that no frame waits.
+/// Returns whether a history has yet to be checked. Its pending operations do not matter.
+pub(crate) fn is_stale(history: &ClientHistory, known: Option<&CheckedHistory>) -> bool {
+    !history.operations.is_empty() && known.is_none_or(|known| known.history.history != history.history)
+}
+
+/// Returns the latest verdicts on each history, which may lag behind it. Checks one at a time, in slices, after a pause.
 #[hook]
-pub(crate) fn use_verdicts(histories: Vec<Rc<ClientHistory>>, cache_size: usize) -> Vec<Option<Rc<Verdicts>>> {
-    let cache = use_state(Vec::<CheckedHistory>::new);
-    let is_checking = use_ref(|| Cell::new(false));
-    // Pending operations are not part of `history`, so they do not invalidate the verdicts.
-    let cached = |wanted: &ClientHistory| cache.iter().find(|checked| checked.history.history == wanted.history);
-    let verdicts: Vec<_> = histories.iter().map(|history| Some(cached(history)?.verdicts.clone())).collect();
-    let needs_check = |history: &Rc<ClientHistory>| !history.operations.is_empty() && cached(history).is_none();
-    let unchecked = histories.into_iter().find(needs_check);
+pub(crate) fn use_latest(
+    store: &Store,
+    histories: Vec<Rc<ClientHistory>>,
+    pause_ms: u32,
+) -> Vec<Option<CheckedHistory>> {
+    let run = store.run_id();
+    let checked = use_state(|| (run, Vec::new()));
+    let is_scheduled = use_ref(|| Cell::new(false));
+    // The histories take turns: during playback, the first one is always new.
+    let next = use_ref(|| Cell::new(0));
+    let mut known: Vec<Option<CheckedHistory>> = if checked.0 == run { checked.1.clone() } else { Vec::new() };
+    known.resize(histories.len(), None);
+    let (store, mut updated) = (store.clone(), known.clone());
     use_effect(move || {
-        let Some(history) = unchecked else { return };
-        if is_checking.replace(true) {
-            return;
-        }
-        let check = move || {
-            let kept = &cache[cache.len().saturating_sub(cache_size - 1)..];
-            let updated = [kept, &[CheckedHistory::of(history)]].concat();
-            is_checking.set(false);
-            cache.set(updated);
-        };
-        Timeout::new(0, check).forget();
+        let mut in_turn = histories.iter().cloned().enumerate().cycle().skip(next.get()).take(histories.len());
+        let stale = in_turn.find(|(index, history)| is_stale(history, updated[*index].as_ref()));
+        let Some((index, history)) = stale.filter(|_| !is_scheduled.replace(true)) else { return };
+        next.set(index + 1);
+        spawn_local(async move {
+            TimeoutFuture::new(pause_ms).await;
+            updated[index] = in_short_tasks(CheckedHistory::of(history), &|| store.run_id() == run).await;
+            is_scheduled.set(false);
+            checked.set((run, updated));
+        });
     });
-    verdicts
+    known
+}
+
+/// Returns the verdicts on each history once they are known.
+#[hook]
+pub(crate) fn use_verdicts(store: &Store, histories: Vec<Rc<ClientHistory>>) -> Vec<Option<Rc<Verdicts>>> {
+    let latest = use_latest(store, histories.clone(), 0).into_iter().zip(histories);
+    latest
+        .map(|(known, history)| Some(known.filter(|known| known.history.history == history.history)?.verdicts))
+        .collect()
 }
 
 /// Joins the names of models or properties with the language's separator.

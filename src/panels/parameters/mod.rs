@@ -8,10 +8,11 @@ use crate::store::replay::Trigger;
 use crate::ui::elements::{button, empty};
 use crate::ui::form::input_value;
 use crate::ui::hooks::{Watch, use_store};
+use consistory_kernel::ParameterKind;
 use consistory_scene::{Arg, Text, text};
 use consistory_session::scenario::SettingNotice;
 use consistory_session::scenario::spelling::standard_setting;
-use consistory_session::{Choice, Command, EditCommand, ParameterInfo, ParameterType, SessionError, Topics};
+use consistory_session::{Choice, Command, EditCommand, ParameterInfo, SessionError, Topics, open_scenario};
 use list::Lists;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -44,28 +45,27 @@ fn random_seed() -> String {
     seed.to_string()
 }
 
-fn unit(kind: &ParameterType) -> Option<&'static str> {
+fn unit(kind: ParameterKind) -> Option<&'static str> {
     match kind {
-        ParameterType::Ratio { .. } => Some("unit.percent"),
-        ParameterType::Duration { .. } | ParameterType::Range { .. } => Some("unit.milliseconds"),
-        ParameterType::Number { .. } | ParameterType::Latency | ParameterType::Choice { .. } => None,
+        ParameterKind::Ratio(_) => Some("unit.percent"),
+        ParameterKind::Duration(..) | ParameterKind::Range(..) => Some("unit.milliseconds"),
+        ParameterKind::Number(..) | ParameterKind::Latency | ParameterKind::Choice(_) => None,
     }
 }
 
 fn hint(store: &Store, parameter: &ParameterInfo) -> Option<String> {
     match &parameter.kind {
-        ParameterType::Latency => Some(store.word("dials.latency-hint")),
+        ParameterKind::Latency => Some(store.word("dials.latency-hint")),
         // An unbounded number needs no hint about its range.
-        ParameterType::Number { max, .. } if *max == u32::MAX => None,
-        ParameterType::Number { min, max } => {
+        ParameterKind::Number(_, max) if *max == u32::MAX => None,
+        ParameterKind::Number(min, max) => {
             let range =
                 text!("dials.number-hint", min = Arg::Number(i64::from(*min)), max = Arg::Number(i64::from(*max)));
             Some(store.text(&range))
         }
-        ParameterType::Ratio { .. }
-        | ParameterType::Duration { .. }
-        | ParameterType::Range { .. }
-        | ParameterType::Choice { .. } => None,
+        ParameterKind::Ratio(_) | ParameterKind::Duration(..) | ParameterKind::Range(..) | ParameterKind::Choice(_) => {
+            None
+        }
     }
 }
 
@@ -112,8 +112,8 @@ impl Row {
 
 /// Renders the input fields of a parameter, with their unit.
 fn fields(store: &Store, row: &Rc<Row>, id: &str, label: &str, described: Option<&str>) -> Html {
-    let kind = &row.parameter.kind;
-    if let ParameterType::Choice { choices } = kind {
+    let kind = row.parameter.kind;
+    if let ParameterKind::Choice(choices) = kind {
         return selector(store, row, id, choices, described);
     }
     let texts = row.texts.borrow().clone();
@@ -125,7 +125,7 @@ fn fields(store: &Store, row: &Rc<Row>, id: &str, label: &str, described: Option
         let oninput = row.on(move |row, event: InputEvent| row.store_input(position, &event));
         let onchange = row.on(move |row, event: Event| {
             row.store_input(position, &event);
-            let value = value::value(&row.parameter.kind, &row.texts.borrow());
+            let value = value::value(row.parameter.kind, &row.texts.borrow());
             row.submit(value);
         });
         html! {
@@ -201,7 +201,7 @@ struct ParameterRowProps {
 fn ParameterRow(ParameterRowProps { list, parameter, effect, on_set }: &ParameterRowProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
     // The input and its problem are discarded when the parameter changes. The elements stay, and so does the focus.
-    let texts = use_memo(parameter.clone(), |parameter| RefCell::new(value::fields(&parameter.kind, &parameter.value)));
+    let texts = use_memo(parameter.clone(), |parameter| RefCell::new(value::fields(parameter.kind, &parameter.value)));
     let problem = use_state_eq(|| None);
     use_effect_with((parameter.clone(), problem.setter()), |(_, problem)| problem.set(None));
 
@@ -278,7 +278,7 @@ pub(crate) fn ParameterList(props: &ParameterListProps) -> Html {
     let mut parameters = store.read(|session| session.parameters());
     parameters.retain(|parameter| parameter.live == props.live);
     // A parameter with a single value is no choice.
-    parameters.retain(|parameter| !matches!(parameter.kind, ParameterType::Number { min, max } if min == max));
+    parameters.retain(|parameter| !matches!(parameter.kind, ParameterKind::Number(min, max) if min == max));
     if parameters.is_empty() {
         return empty(store, props.empty);
     }
@@ -326,7 +326,9 @@ fn restart_empty(store: &Store) -> Result<(), SessionError> {
     let header: String = text.split_inclusive('\n').filter(|line| is_header(line)).collect();
     // Start a run from this shortened scenario. An error is reported without its line and column, because the user has
     // never seen the scenario's text.
-    store.try_variant(&header).map_err(|problem| SessionError::new(problem.text))
+    open_scenario(&header)
+        .and_then(|opened| store.show_variant(opened))
+        .map_err(|problem| SessionError::new(problem.text))
 }
 
 /// Returns whether a line of a scenario names the protocol, sets parameters, or switches off a rule (`mutant`).

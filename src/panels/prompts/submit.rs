@@ -6,6 +6,7 @@ use crate::store::loader::SqlReport;
 use crate::store::{Panel, Store, ViewChange};
 use consistory_kernel::ProcessId;
 use consistory_session::sandbox::Takeover;
+use consistory_session::scenario::slices::complete;
 use consistory_session::{Command, SessionError};
 use consistory_sql::editor::Worksheet;
 use consistory_sql::prompt::{self, Submission};
@@ -50,7 +51,7 @@ fn open_script(store: &Store, worksheet: &Worksheet) -> Result<SqlReport, Sessio
     if store.has_script_editor() {
         store.show_panel(Panel::Script);
     } else {
-        worksheet.document.script(worksheet.engine).map_err(|fault| fault.error.without_position())?;
+        complete(worksheet.document.script(worksheet.engine)).map_err(|fault| fault.error.without_position())?;
     }
     editor::replace(store, worksheet);
     Ok(SqlReport { results: String::new(), is_queued: false, notes: String::new() })

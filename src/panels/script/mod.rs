@@ -11,8 +11,10 @@ mod toolbar;
 mod unassigned;
 
 use crate::cluster::Shared;
+use crate::store::Store;
+use crate::store::loader::in_short_tasks;
 use crate::ui::elements::{button, tone_class};
-use crate::ui::hooks::{Watch, state_setter, use_store};
+use crate::ui::hooks::{Watch, state_setter, use_growing_count, use_loaded, use_store};
 use consistory_scene::Tone;
 use consistory_session::{Direction, Topics};
 use consistory_sql::Engine;
@@ -22,7 +24,7 @@ use consistory_sql::plans::OtherPlan;
 use drag::Dragging;
 use editor::Editor;
 use fields::{Input, SqlField, on_pasted_script};
-use gloo::timers::callback::Timeout;
+use gloo_timers::future::TimeoutFuture;
 use orders::AllOrders;
 use std::rc::Rc;
 use std::sync::Once;
@@ -35,12 +37,16 @@ const ERROR_ID: &str = "script-error";
 const BODY_ID: &str = "script-body";
 /// How long after a run its offers are computed, in milliseconds. They must not delay its painting.
 const OFFERS_DELAY_MS: u32 = 200;
+/// The most statements that one frame adds to a list.
+const ROWS_PER_FRAME: usize = 25;
 
 struct Shown {
     editor: Rc<Editor>,
     /// The worksheet, with any text that has not run yet.
     worksheet: Worksheet,
     outcome: Rc<ScriptOutcome>,
+    /// Whether the worksheet is still running. The outcome is then an earlier one, which the style sheet hides.
+    is_busy: bool,
     /// Whether the run on the screen has this outcome.
     is_in_figure: bool,
     offers: Rc<Offers>,
@@ -91,15 +97,20 @@ fn Content() -> Html {
     let version = store.version();
     let stored = use_memo(version, |_| {
         let worksheet = editor::worksheet_of(store);
-        let outcome = editor::outcome_of(store, &worksheet);
-        let is_in_figure = store.read_run(|run| outcome.agrees_with(run)) == Some(true);
         editor.follow(&worksheet);
-        (worksheet, outcome, is_in_figure)
+        worksheet
     });
-    let (worksheet, outcome, is_in_figure) = (*stored).clone();
-    let offers = use_offers(&editor, &outcome);
-    let worksheet = editor.typed().unwrap_or(worksheet);
-    let shown = &Shown { editor: editor.clone(), worksheet, outcome, is_in_figure, offers };
+    let updating = editor::update_outcome(store.clone(), stored.clone());
+    let is_in_figure = use_loaded(version, |_| updating);
+    let (outcome, is_busy) = (editor::last_outcome(), is_in_figure.is_none() || editor::running(store).is_some());
+    let finding = find_offers(store.clone(), outcome.clone(), is_busy);
+    let offers = use_loaded((version, is_busy), |_| finding).flatten().unwrap_or_default();
+    let worksheet = editor.changed().unwrap_or_else(|| Worksheet::clone(&stored));
+    let Document { lines, unassigned, .. } = &worksheet.document;
+    let rows = use_growing_count(lines.len(), ROWS_PER_FRAME);
+    let unassigned_rows = use_growing_count(unassigned.len(), ROWS_PER_FRAME);
+    let is_in_figure = is_in_figure != Some(false);
+    let shown = &Rc::new(Shown { editor: editor.clone(), worksheet, outcome, is_busy, is_in_figure, offers });
     let document = &shown.worksheet.document;
     let is_sorting = !document.unassigned.is_empty();
     let dragging = Dragging { state: use_state_eq(|| None), list: use_node_ref() };
@@ -117,15 +128,15 @@ fn Content() -> Html {
             editor.focus(unassigned::row_id(0));
         }
     });
-    use_scrolling(shown, &dragging.list);
+    use_scrolling(shown, rows, &dragging.list);
     let rendered = editor.clone();
     use_effect(move || rendered.move_focus());
     let paste = store.word("sql.editor.paste");
-    let script = shown.outcome.script.as_ref().ok().filter(|_| !document.lines.is_empty());
+    let script = shown.outcome.script.as_ref().ok().filter(|_| !document.lines.is_empty() && !is_busy);
     let search = state_setter(&searched, move |_| version);
     html! {
-        <div ref={root} class="script" onkeydown={editor.on(|editor, event| undo_on_key(editor, &event))}>
-            { unassigned::list(shown, &pointed) }
+        <div ref={root} class="script" aria-busy={is_busy.then_some("true")} onkeydown={editor.on(|editor, event| undo_on_key(editor, &event))}>
+            { unassigned::list(shown, unassigned_rows, &pointed) }
             <div class="script-main">
                 { toolbar::toolbar(shown) }
                 { results::status(shown) }
@@ -134,7 +145,7 @@ fn Content() -> Html {
                         <Input editor={editor.clone()} session={None} label={paste.clone()} placeholder={paste} />
                     </div>
                     { tables(shown) }
-                    { statements::grid(shown, &dragging, columns, add_column) }
+                    { statements::grid(shown, rows, &dragging, columns, add_column) }
                     { results::notes(shown) }
                     <div class="script-actions">
                         if script.is_some() {
@@ -169,28 +180,19 @@ fn use_page_layout(shown: &Shown) -> NodeRef {
     root
 }
 
-/// Returns the offers for an outcome, which are empty until they have been computed.
-#[hook]
-fn use_offers(editor: &Editor, outcome: &Rc<ScriptOutcome>) -> Rc<Offers> {
-    let found = use_state(|| (None, Rc::default()));
-    let version = editor.store.version();
-    let (store, outcome, setter) = (editor.store.clone(), outcome.clone(), found.setter());
-    use_effect_with(version, move |_| {
-        let timer = Timeout::new(OFFERS_DELAY_MS, move || {
-            let plans = outcome.other_plans(&editor::overrides(&store));
-            setter.set((version, Rc::new(Offers { plans, engine: editor::worksheet_of(&store).other_engine() })));
-        });
-        move || drop(timer)
-    });
-    let (found_for, offers) = &*found;
-    if *found_for == version { Rc::clone(offers) } else { Rc::default() }
+/// Returns the offers for an outcome, unless it is out of date or the run changes first.
+async fn find_offers(store: Store, outcome: Rc<ScriptOutcome>, is_outdated: bool) -> Option<Rc<Offers>> {
+    let (overrides, version) = (editor::overrides(&store), store.version());
+    TimeoutFuture::new(OFFERS_DELAY_MS).await;
+    let plans = in_short_tasks(outcome.other_plans(&overrides), &|| !is_outdated && store.version() == version).await?;
+    Some(Rc::new(Offers { plans, engine: editor::worksheet_of(&store).other_engine() }))
 }
 
 /// Scrolls to the end of the script while statements are added to it, and to a new error unless the user is typing.
 #[hook]
-fn use_scrolling(shown: &Shown, list: &NodeRef) {
+fn use_scrolling(shown: &Shown, count: usize, list: &NodeRef) {
     let fault = shown.outcome.script.as_ref().err().map(|fault| fault.place);
-    let (count, list) = (shown.worksheet.document.lines.len(), list.clone());
+    let list = list.clone();
     use_effect_with((count, fault), move |_| {
         let scroll = || {
             let grid = list.cast::<Element>()?.parent_element()?;

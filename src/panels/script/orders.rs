@@ -5,9 +5,11 @@
 
 use crate::cluster::Shared;
 use crate::store::Store;
+use crate::store::loader::TASK_MS;
 use crate::store::script::UndoStep;
 use crate::ui::elements::table_head;
 use crate::ui::hooks::{Watch, use_store};
+use crate::workers::deadline;
 use consistory_scene::text;
 use consistory_session::words::args::nested;
 use consistory_session::{Overrides, SessionError};
@@ -19,9 +21,6 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
-
-/// The approximate number of statements that the search executes before it yields to the browser.
-const STATEMENTS_PER_TASK: usize = 300;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct AllOrdersProps {
@@ -67,10 +66,14 @@ pub(super) fn AllOrders(props: &AllOrdersProps) -> Html {
 /// Executes the search's next statements. If that fails, the error is stored in place of the search.
 fn continue_search(search: &Search) {
     let mut search = search.borrow_mut();
-    if let Ok(orders) = &mut *search
-        && let Err(problem) = orders.advance(STATEMENTS_PER_TASK)
+    let is_late = deadline(TASK_MS);
+    while let Ok(orders) = &mut *search
+        && !orders.is_done()
+        && !is_late()
     {
-        *search = Err(problem);
+        if let Err(problem) = orders.advance(1) {
+            *search = Err(problem);
+        }
     }
 }
 

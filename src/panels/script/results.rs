@@ -22,6 +22,7 @@ pub(super) fn status(shown: &Shown) -> Html {
     let about = |key, engine: Engine| store.text(&text!(key, engine = settings::name_of(engine)));
     let numbered = |key, index: usize| store.text(&text!(key, number = count(index + 1)));
     let (tone, sentence) = match outcome.script.as_ref().map_err(|fault| &fault.place) {
+        _ if shown.is_busy => ("tone-muted", store.word("app.loading")),
         _ if shown.is_blank() => ("tone-muted", store.word("sql.editor.empty")),
         Ok(_) if shown.is_in_figure => ("tone-neutral", about("sql.editor.ran", worksheet.engine)),
         Ok(_) => ("tone-warning", about("sql.editor.differs", worksheet.engine)),
@@ -29,7 +30,7 @@ pub(super) fn status(shown: &Shown) -> Html {
         Err(Place::Line(index)) => ("tone-bad", numbered("sql.editor.fault.line", *index)),
         Err(Place::Unassigned) => ("tone-warning", store.word("sql.editor.fault.unassigned")),
     };
-    let contradicted = outcome.lines.iter().position(|line| !line.contradictions.is_empty());
+    let contradicted = outcome.lines.iter().position(|line| !line.contradictions.is_empty() && !shown.is_busy);
     html! {
         <div class={classes!("script-status", tone)}>
             <p role="status">

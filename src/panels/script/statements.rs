@@ -7,12 +7,13 @@ use super::{ERROR_ID, Shown, results, session_name, session_tone};
 use crate::i18n::count;
 use crate::ui::elements::symbol_button;
 use crate::ui::form::{choices, input_value};
-use crate::ui::hooks::state_setter;
+use crate::ui::hooks::{Watch, state_setter, use_store};
 use crate::ui::icons::shape;
 use consistory_scene::text;
 use consistory_session::words::args::plain;
+use consistory_sql::Engine;
 use consistory_sql::document::{Document, Line, Place};
-use consistory_sql::editor::has_several_sessions;
+use consistory_sql::editor::{LineOutcome, has_several_sessions};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -31,10 +32,15 @@ fn text_id(index: usize) -> String {
     format!("script-line-{index}")
 }
 
-/// Renders the columns. `columns` may include sessions without statements, which `add_column` adds.
-pub(super) fn grid(shown: &Shown, dragging: &Dragging, columns: u8, add_column: Option<Callback<MouseEvent>>) -> Html {
-    let Shown { editor, worksheet, .. } = shown;
-    let store = &editor.store;
+/// Renders the first `rows` statements. `columns` may include sessions without statements, which `add_column` adds.
+pub(super) fn grid(
+    shown: &Rc<Shown>,
+    rows: usize,
+    dragging: &Dragging,
+    columns: u8,
+    add_column: Option<Callback<MouseEvent>>,
+) -> Html {
+    let (editor, store) = (&shown.editor, &shown.editor.store);
     let input = |session: u8| {
         let label = store.text(&text!("sql.editor.new", session = plain(session_name(session))));
         let (placeholder, title) = (store.word("sql.editor.new_hint"), store.word("sql.editor.new_help"));
@@ -63,13 +69,47 @@ pub(super) fn grid(shown: &Shown, dragging: &Dragging, columns: u8, add_column: 
                 onpointerup={dragging.on_release(editor)}
                 onpointercancel={state_setter(&dragging.state, |_: PointerEvent| None)}
             >
-                for (index, line) in worksheet.document.lines.iter().enumerate() {
-                    { Row { shown, index, line, session: line.session.unwrap_or(1) }.render(dragging, columns) }
+                for index in 0..rows {
+                    <Statement key={index} shown={shown.clone()} {index} dragging={dragging.clone()} is_dragging={dragging.state.is_some()} {columns} />
                 }
             </ol>
             <div class="script-inputs">{ for (1..=columns).map(input) }</div>
         </div>
     }
+}
+
+#[derive(Properties)]
+struct StatementProps {
+    shown: Rc<Shown>,
+    index: usize,
+    dragging: Dragging,
+    is_dragging: bool,
+    columns: u8,
+}
+
+impl StatementProps {
+    /// Returns all that the row shows. Returns `None` for the rare rows that depend on more.
+    fn content(&self) -> Option<(&Line, Option<&LineOutcome>, Engine, u8)> {
+        let Self { shown, index, is_dragging, columns, .. } = self;
+        let has_fault = shown.outcome.script.as_ref().is_err_and(|fault| fault.place == Place::Line(*index));
+        let is_plain = !has_fault && !is_dragging && shown.offers.plans.iter().all(|(line, _)| line != index);
+        let line = &shown.worksheet.document.lines[*index];
+        is_plain.then(|| (line, shown.outcome.lines.get(*index), shown.worksheet.engine, *columns))
+    }
+}
+
+/// A long script renders only the rows that have changed.
+impl PartialEq for StatementProps {
+    fn eq(&self, other: &Self) -> bool {
+        self.content().is_some_and(|content| Some(content) == other.content())
+    }
+}
+
+#[component]
+fn Statement(&StatementProps { ref shown, index, ref dragging, columns, .. }: &StatementProps) -> Html {
+    use_store(Watch::SETTINGS);
+    let line = &shown.worksheet.document.lines[index];
+    Row { shown, index, line, session: line.session.unwrap_or(1) }.render(dragging, columns)
 }
 
 struct Row<'a> {
@@ -103,7 +143,7 @@ impl Row<'_> {
         let style =
             format!("--session:{session};--drop:{};--x:{x:.0}px;--y:{y:.0}px", drag.map_or(0, |drag| drag.session));
         html! {
-            <li key={index} {class} ~{style}>
+            <li {class} ~{style}>
                 <span class="script-number" aria-hidden="true">{ index + 1 }</span>
                 <div class="script-cell">
                     <button

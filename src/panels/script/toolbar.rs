@@ -3,9 +3,9 @@
 use super::{Shown, editor};
 use crate::ui::elements::{button, toggle_button};
 use crate::ui::form::{choices, input_value};
+use consistory_kernel::ParameterKind;
 use consistory_scene::Text;
 use consistory_session::Direction;
-use consistory_session::scenario::parameters::ParameterType;
 use consistory_sql::Engine;
 use consistory_sql::editor::{Worksheet, settings};
 use yew::prelude::*;
@@ -29,11 +29,11 @@ pub(super) fn toolbar(shown: &Shown) -> Html {
 fn level(Shown { editor, .. }: &Shown) -> Option<Html> {
     let store = &editor.store;
     let level = store.read(|session| session.parameters()).into_iter().find(|other| other.name == settings::LEVEL)?;
-    let ParameterType::Choice { choices: levels } = level.kind else { return None };
+    let ParameterKind::Choice(levels) = level.kind else { return None };
     let levels = levels.iter().map(|level| (level.name.to_owned(), store.text(&Text::key(level.label))));
     let onchange = editor.on(|editor, event: Event| {
         editor.store.keep_level();
-        editor.run(Some(&input_value(&event)));
+        editor.run(Some(input_value(&event)));
     });
     let name = store.text(&level.label);
     Some(choices(Some("script-level".to_owned()), Some(name), levels.collect(), &level.value, onchange))
@@ -41,7 +41,7 @@ fn level(Shown { editor, .. }: &Shown) -> Option<Html> {
 
 /// Renders Undo or Redo. It stays focusable when there is nothing to undo or redo.
 pub(super) fn undo_button(Shown { editor, .. }: &Shown, title: &'static str, direction: Direction) -> Html {
-    let can_undo = editor.store.can_undo(direction) || direction == Direction::Back && editor.typed().is_some();
+    let can_undo = editor.store.can_undo(direction) || direction == Direction::Back && editor.changed().is_some();
     let onclick = editor.on(move |editor, _| editor.undo(direction));
     html! {
         <button type="button" class="button button-small" aria-disabled={(!can_undo).then_some("true")} {onclick}>

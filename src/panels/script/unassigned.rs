@@ -15,8 +15,12 @@ pub(super) fn row_id(index: usize) -> String {
     format!("script-unassigned-{index}")
 }
 
-/// Renders the list. `pointed` holds the statements that the button under the pointer would place.
-pub(super) fn list(shown: &Shown, pointed: &UseStateHandle<Option<RangeInclusive<usize>>>) -> Option<Html> {
+/// Renders the first `rows` of the list. `pointed` holds the statements that the button under the pointer would place.
+pub(super) fn list(
+    shown: &Shown,
+    rows: usize,
+    pointed: &UseStateHandle<Option<RangeInclusive<usize>>>,
+) -> Option<Html> {
     let Shown { editor, worksheet, .. } = shown;
     let store = &editor.store;
     let lines = &worksheet.document.unassigned;
@@ -69,7 +73,7 @@ pub(super) fn list(shown: &Shown, pointed: &UseStateHandle<Option<RangeInclusive
                 { button(store, "button button-small", "sql.editor.dismiss_all", all(Target::Dismissed)) }
                 <p class="note">{ store.word(help) }</p>
             </div>
-            <ol>{ for lines.iter().enumerate().map(row) }</ol>
+            <ol>{ for lines.iter().enumerate().take(rows).map(row) }</ol>
             <p class="note script-keys">{ store.word("sql.editor.unassigned.keys") }</p>
         </section>
     })

@@ -3,15 +3,15 @@
 
 use super::results::Results;
 use super::short;
+use crate::store::Store;
 use crate::store::replay::Trigger;
-use crate::store::{NoticeKind, Store};
 use crate::ui::icons::{Icon, icon};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, Severity, Text, text};
+use consistory_session::Opened;
 use consistory_session::comparison::ComparisonRun;
 use consistory_session::what_if::{Changes, ControlKind, Cost, Finding, Group, Row, WhatIfOutcome};
 use consistory_session::words::args::{nested, plain};
-use consistory_session::{Opened, ViewState};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -182,15 +182,12 @@ async fn open_side_by_side(store: Store, changes: Changes) {
     let Some(variation) = store.variation() else { return };
     let version = store.version();
     let is_wanted = || store.version() == version;
-    let notice_timer = store.show_loading_soon();
-    let current = store.replay_to_result(&variation.actions, &variation.changes, &is_wanted).await;
-    let variant = store.replay_to_result(&variation.actions, &variation.changes.and(&changes), &is_wanted).await;
-    drop(notice_timer);
-    store.dismiss_notice(NoticeKind::Loading);
-    match current.zip(variant) {
+    let replay = async |changes| store.replay_to_result(&variation.actions, &changes, &is_wanted).await;
+    let both =
+        async { replay(variation.changes.clone()).await.zip(replay(variation.changes.clone().and(&changes)).await) };
+    match store.with_loading_notice(Box::pin(both)).await {
         Some((Ok(current), Ok(variant))) => {
-            let session = Box::new(ComparisonRun::of_runs([current.run, variant.run]));
-            store.show_run(Opened { session, view: ViewState::default(), notice: None, unmet: Vec::new() });
+            store.show_run(Opened::new(ComparisonRun::of_runs([current.run, variant.run])).boxed());
         }
         Some((Err(problem), _) | (_, Err(problem))) => store.show_problem(problem),
         // The run on the screen has changed in the meantime, so a replay was abandoned.

@@ -6,6 +6,7 @@ use crate::server::{self, Server};
 use crate::{CLIENTS, Engine, NO_ROWS, State, States};
 use anyhow::{Context, Result, anyhow, ensure};
 use consistory_session::Overrides;
+use consistory_session::scenario::slices::complete;
 use consistory_sql::Script;
 use consistory_sql::results::{self, Response};
 use std::path::Path;
@@ -58,7 +59,7 @@ pub(crate) fn check(engine: Engine, server: &mut dyn Server, folder: &Path) -> R
 /// Returns the clients' states after each statement.
 fn simulate(script: &Script, overrides: &Overrides) -> Result<Vec<States>> {
     let count = script.statements().len();
-    let entries = results::until(&mut script.open(overrides)?.session, script.time_of(count))?;
+    let entries = complete(results::until(&mut script.open(overrides)?.session, script.time_of(count)))?;
     let mut states = States::default();
     let states_after = |index| {
         let period = script.time_of(index)..script.time_of(index + 1);

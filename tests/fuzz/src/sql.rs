@@ -1,5 +1,6 @@
 //! Fuzzes the SQL parser, and simulates the scripts that it accepts.
 
+use consistory_session::scenario::slices::complete;
 use consistory_session::{Overrides, Session, ViewState, codec, open};
 use consistory_sql::document::Document;
 use consistory_sql::report::Report;
@@ -13,7 +14,7 @@ pub(crate) fn check(input: &[u8]) -> bool {
         document.lines.append(&mut document.unassigned);
         document.setup += &document.proposed_tables(engine);
         // Only the absence of a panic matters here.
-        drop(document.script(engine));
+        drop(complete(document.script(engine)));
     }
     let postgres_accepts = check_script(text, "postgres");
     let mysql_accepts = check_script(text, "mysql");
@@ -26,7 +27,7 @@ fn check_script(text: &str, engine: &str) -> bool {
     let Ok(script) = Script::read(text, Engine::of(&overrides.settings)) else { return false };
     let Ok(mut opened) = script.open(&overrides) else { return false };
     // Only the absence of an error matters here, not the report itself.
-    Report::new(&script, &mut opened.session).expect("the run replays");
+    complete(Report::new(&script, &mut opened.session)).expect("the run replays");
     let run: &dyn Session = &opened.session;
     assert_eq!(run.findings(), [], "a level's guarantee is violated");
     if let Ok(link) = run.checked_link(ViewState::default(), codec()) {

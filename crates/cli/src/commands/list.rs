@@ -4,13 +4,13 @@ use super::explore;
 use crate::arguments::List;
 use crate::output::{CliError, Status, print, print_json};
 use crate::protocols;
-use consistory_kernel::Journal;
+use consistory_kernel::{Journal, ParameterKind};
 use consistory_protocol_api::AnySpec;
 use consistory_scene::{Expectation, Text};
 use consistory_session::scenario::{lists, parameters};
 use consistory_session::views::metrics::COMMON;
 use consistory_session::words::{Language, sentence};
-use consistory_session::{ListInfo, ParameterInfo, ParameterType, gallery};
+use consistory_session::{ListInfo, ParameterInfo, gallery};
 use serde_json::{Value, json};
 
 pub(crate) fn execute(arguments: &List) -> Result<Status, CliError> {
@@ -58,12 +58,12 @@ fn expect(expectation: Expectation) -> &'static str {
 /// Describes a parameter. Its default is in the syntax of `--set`, including the unit.
 fn parameter(info: &ParameterInfo) -> Value {
     let (kind, unit) = match info.kind {
-        ParameterType::Number { .. } => ("number", ""),
-        ParameterType::Ratio { .. } => ("ratio", "%"),
-        ParameterType::Duration { .. } => ("duration", "ms"),
-        ParameterType::Range { .. } => ("range", "ms"),
-        ParameterType::Latency => ("distribution", "ms"),
-        ParameterType::Choice { .. } => ("choice", ""),
+        ParameterKind::Number(..) => ("number", ""),
+        ParameterKind::Ratio(_) => ("ratio", "%"),
+        ParameterKind::Duration(..) => ("duration", "ms"),
+        ParameterKind::Range(..) => ("range", "ms"),
+        ParameterKind::Latency => ("distribution", "ms"),
+        ParameterKind::Choice(_) => ("choice", ""),
     };
     json!({"name": info.name, "kind": kind, "default": info.value, "unit": unit})
 }

@@ -4,13 +4,14 @@ use crate::arguments::Search;
 use crate::output::{CliError, Status, escape_line, print, print_json};
 use crate::table::{Line, aligned};
 use consistory_catalog::{Hit, Index};
+use consistory_session::scenario::slices::complete;
 use consistory_session::words::Language;
 use serde_json::{Value, json};
 
 pub(crate) fn execute(arguments: &Search) -> Result<Status, CliError> {
     let query = arguments.words.join(" ");
     let language = Language::from(arguments.language);
-    let index = Index::with_course(consistory_course::OUTLINES);
+    let index = complete(Index::with_course(consistory_course::OUTLINES));
     let mut hits = index.search(&query, language).map_err(|error| CliError::new(format!("TEXT: {error}.")))?;
     hits.truncate(arguments.limit);
     if arguments.json {

@@ -14,6 +14,7 @@ use consistory_session::analysis::cap::CapOutcome;
 use consistory_session::analysis::summary::{ROWS, Row, RunSummary, Unit, best, protocol_rows};
 use consistory_session::analysis::verdicts::check_history;
 use consistory_session::comparison::{ComparedRun, ComparisonRun, comparisons};
+use consistory_session::scenario::slices::complete;
 use consistory_session::views::halt::Halt;
 use consistory_session::views::history::ClientHistory;
 use consistory_session::{Command, Session, SessionError, ViewState, codec, comparison};
@@ -48,14 +49,14 @@ fn open(argument: &str) -> Result<(ComparisonRun, Progress), CliError> {
         Ok((run, progress))
     };
     if let Some(fragment) = find_link(argument).filter(|fragment| comparison::is_address(fragment)) {
-        return start("COMPARISON", &|| comparison::open(&fragment));
+        return start("COMPARISON", &|| complete(comparison::open(&fragment)));
     }
     if argument == "-" || is_file(argument) {
         let (name, text) = read_script(argument)?;
-        return start(&name, &|| ComparisonRun::from_text(&text));
+        return start(&name, &|| complete(ComparisonRun::from_text(&text)));
     }
     if comparison::find(argument).is_some() {
-        return start(argument, &|| comparison::open(&format!("#/vs/{argument}")));
+        return start(argument, &|| complete(comparison::open(&format!("#/vs/{argument}"))));
     }
     let known: Vec<&str> = comparisons().map(|item| item.id).collect();
     Err(CliError::new(format!(

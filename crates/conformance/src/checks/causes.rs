@@ -6,9 +6,9 @@ use consistory_kernel::{
 };
 use consistory_protocol_api::checks::{Budget, Case, Model, Verdict, check_model};
 use consistory_protocol_api::steps::Situation;
+use consistory_session::LiveRun;
 use consistory_session::causes::{CAUSES_MAX, Cause, CauseKind, Messages, Obstacle};
 use consistory_session::views::history::{ClientHistory, operation_events};
-use consistory_session::{LiveRun, Session};
 
 /// The steps that the checker may take to refute a claim that a read is stale.
 const SEARCH_BUDGET: u64 = 100_000;

@@ -6,8 +6,8 @@ use crate::{AnyInspector, AnySpec, Glyph, Names};
 use consistory_kernel::{AnyWorld, Body, Fate, Flight, Opaque, ProcessId, ProcessStatus, Response, Set};
 use consistory_scene as scene;
 use consistory_scene::{
-    Card, Emphasis, Health, LARGE_CLUSTER_MIN, LargeCluster, NodeGlyph, NodeStyle, Scene, Sign, Status, Text, Tone,
-    Traffic, grid_width, sort,
+    Card, Emphasis, Health, LARGE_CLUSTER_MIN, LargeCluster, NodeGlyph, NodeStyle, Scene, Sign, Text, Tone, Traffic,
+    grid_width, sort,
 };
 
 /// Returns a card that shows only the node's name, looked up in `names`, and its role.
@@ -28,7 +28,6 @@ pub fn scene(spec: &AnySpec, world: &AnyWorld) -> Scene {
     sort::by_key(&mut flights, |flight| flight.id);
     let shown = if is_large { nodes_with_cards(world) } else { (0..nodes).map(ProcessId).collect() };
     let mut scene = Scene {
-        built_at: world.time(),
         cards: shown.into_iter().map(|id| draw_card(spec, world, id)).collect(),
         clients: world.process_ids().skip(usize::from(nodes)).map(|id| draw_client(spec, world, id)).collect(),
         flights,
@@ -121,12 +120,7 @@ pub fn draw_card(spec: &AnySpec, world: &AnyWorld, id: ProcessId) -> Card {
     if let Some(process) = world.process(id) {
         let (skew_ppm, jumped) = (process.skew_ppm, process.jumped);
         card.health = Health { skew_ppm, jumped, slow: process.slow, slow_disk: process.disk_delay };
-        card.status = match process.status {
-            ProcessStatus::Up => Status::Up,
-            ProcessStatus::Crashed => Status::Crashed,
-            ProcessStatus::Paused => Status::Paused,
-            ProcessStatus::Absent => Status::Absent,
-        };
+        card.status = process.status;
     }
     card
 }

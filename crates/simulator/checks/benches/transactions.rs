@@ -229,7 +229,7 @@ fn measure(history: &History, model: Model) -> Measurement {
 fn measure_violation(history: &History, model: Isolation) -> Measurement {
     let case = Case { history, object: Object::Transactions, initial: &Object::Transactions.initial() };
     let begun = std::time::Instant::now();
-    let label = model.first_violation(case, &Budget::new(TEST_STEPS)).map_or("none", |violation| violation.name);
+    let label = model.check(case, &Budget::new(TEST_STEPS)).ok().flatten().map_or("none", |violation| violation.name);
     Measurement { milliseconds: begun.elapsed().as_millis(), label: label.to_owned() }
 }
 

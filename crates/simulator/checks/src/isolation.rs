@@ -150,11 +150,6 @@ impl Isolation {
         first_violation(case, self, budget)
     }
 
-    /// Like [`Self::check`], but returns `None` instead of an error if the result is undecided.
-    pub fn first_violation(self, case: Case<'_>, budget: &Budget<'_>) -> Option<Violation> {
-        self.check(case, budget).ok()?
-    }
-
     /// Returns the model with the same level, but without session order or real-time order. Returns `None` if `self`
     /// already has neither order.
     pub fn unordered(self) -> Option<Self> {

@@ -408,11 +408,6 @@ impl Journal {
         self.marks.iter().map(|index| &self.notes[*index as usize])
     }
 
-    /// Returns the marked note at `index`, counting only marked notes.
-    pub fn mark(&self, index: usize) -> Option<&NoteRecord> {
-        self.notes.get(*self.marks.get(index)? as usize)
-    }
-
     /// Returns the marks of one kind before step `before`, in order, as indices into [`Self::notes`].
     pub fn marks_before(&self, kind: MarkKind, before: StepId) -> &[u32] {
         let marks = &self.marks_by_kind[kind as usize];

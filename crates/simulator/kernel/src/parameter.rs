@@ -68,7 +68,7 @@ impl<C: Clone> Parameter<C> {
 }
 
 /// The type and valid range of a parameter.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ParameterKind {
     /// An integer in the inclusive range.
     Number(u32, u32),

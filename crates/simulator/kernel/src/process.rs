@@ -6,9 +6,10 @@ use core::ops::Index;
 use std::rc::Rc;
 
 /// Whether a process is running.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ProcessStatus {
     /// It is running.
+    #[default]
     Up,
     /// It is down.
     Crashed,

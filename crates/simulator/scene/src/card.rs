@@ -2,7 +2,7 @@
 
 use crate::chart::fraction;
 use crate::{Text, Tone};
-use consistory_kernel::{ProcessId, Time};
+use consistory_kernel::{ProcessId, ProcessStatus, Time};
 
 /// A node as shown in the cluster view.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -12,7 +12,7 @@ pub struct Card {
     /// Its name in scenarios, on screen and in text, for example `n1`.
     pub name: String,
     /// Whether it is running.
-    pub status: Status,
+    pub status: ProcessStatus,
     /// Its role, for example "Leader".
     pub role: Text,
     /// The border style that indicates the role.
@@ -44,20 +44,6 @@ impl Card {
     pub fn log(&self) -> Option<&Strip> {
         self.strip.as_ref().filter(|strip| strip.holds == StripKind::Log)
     }
-}
-
-/// Whether a node is running.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Status {
-    /// Running.
-    #[default]
-    Up,
-    /// Crashed; it has lost all state that was not persisted.
-    Crashed,
-    /// Alive but not executing; its events are queued.
-    Paused,
-    /// Not a member. A new node may join under its id.
-    Absent,
 }
 
 /// The border style that indicates a node's role.

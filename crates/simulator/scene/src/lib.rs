@@ -49,7 +49,7 @@ mod views;
 mod widget;
 
 pub use card::{
-    Card, Cell, Client, ClientOperation, Emphasis, Field, Gauge, Health, OperationState, QuorumProgress, Status, Strip,
+    Card, Cell, Client, ClientOperation, Emphasis, Field, Gauge, Health, OperationState, QuorumProgress, Strip,
     StripKind, TimerArc,
 };
 pub use flight::{Fate, Flight, LegendEntry, Shape, Sign};
@@ -64,12 +64,12 @@ pub use rect::{Rect, length};
 pub use route::Route;
 pub use text::{Arg, IntoArg, Text, Tone, Translate};
 pub use views::{
-    Band, Board, BranchLine, Check, CheckState, Expectation, FeedLine, Inspection, LogKind, MarkKind, Matrix,
-    MatrixRow, Severity, Subject, TimelineMark, TimelineView,
+    Band, Board, BranchLine, Check, CheckState, Expectation, FeedLine, Inspection, LogKind, Matrix, MatrixRow,
+    Severity, Subject, TimelineMark, TimelineView,
 };
 pub use widget::{Editor, LineStyle, Plot, Table, Widget};
 
-use consistory_kernel::{ProcessId, Time};
+use consistory_kernel::{ProcessId, ProcessStatus};
 
 /// The most nodes that a node's view has room for.
 const NODE_VIEW_NODES_MAX: usize = 9;
@@ -77,8 +77,6 @@ const NODE_VIEW_NODES_MAX: usize = 9;
 /// The contents of the cluster view between two steps.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scene {
-    /// Virtual time of the step after which the scene was built, in microseconds.
-    pub built_at: Time,
     /// Node cards in the order of [`Scene::places`].
     pub cards: Vec<Card>,
     /// The number of nodes in each row, from the top. A single row is drawn as a ring.
@@ -176,14 +174,14 @@ impl Scene {
 
     /// Returns a node's status, or `None` for a client. In a large cluster, a paused node without a card is reported as
     /// up.
-    pub fn status(&self, id: ProcessId) -> Option<Status> {
+    pub fn status(&self, id: ProcessId) -> Option<ProcessStatus> {
         let in_large_cluster = || {
             let cluster = self.crowd.as_ref()?;
             let style = cluster.looks.get(usize::from(*cluster.nodes.get(id.index())?))?;
             Some(match style.sign {
-                NodeGlyph::Cross => Status::Crashed,
-                NodeGlyph::Gap => Status::Absent,
-                NodeGlyph::Point | NodeGlyph::Hollow | NodeGlyph::Full | NodeGlyph::Small => Status::Up,
+                NodeGlyph::Cross => ProcessStatus::Crashed,
+                NodeGlyph::Gap => ProcessStatus::Absent,
+                NodeGlyph::Point | NodeGlyph::Hollow | NodeGlyph::Full | NodeGlyph::Small => ProcessStatus::Up,
             })
         };
         self.card(id).map(|card| card.status).or_else(in_large_cluster)

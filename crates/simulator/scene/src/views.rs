@@ -1,7 +1,7 @@
 //! View models of the panels: event feed, timeline, checks, inspector and log matrix.
 
 use crate::{Cell, Field, Strip, Text, Tone};
-use consistory_kernel::{ProcessId, StepId, Time};
+use consistory_kernel::{MarkKind, ProcessId, StepId, Time};
 
 /// One line of the event feed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -14,27 +14,6 @@ pub struct FeedLine {
     pub text: Text,
     /// Whether the line is notable (elections, faults, findings) or a detail.
     pub notable: bool,
-}
-
-/// The kind of a mark above the timeline.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MarkKind {
-    /// A node became leader or coordinator.
-    Leader,
-    /// A crash, restart, pause or skew.
-    Fault,
-    /// A partition or a cut link, or its healing.
-    Network,
-    /// A client operation started by an edit.
-    Client,
-    /// A property was violated, or a limit reached.
-    Finding,
-    /// Any other protocol milestone.
-    Milestone,
-    /// A value was committed or decided.
-    Commit,
-    /// Acknowledged writes were lost.
-    Loss,
 }
 
 /// One mark above the timeline.

@@ -80,7 +80,7 @@ pub use links::text::{pack_text, unpack_text};
 pub use live::{LiveRun, TracedStep, message_label, sandbox};
 pub use open::{
     COMPARISONS, Source, check_operation, needs_full_open, open, open_gallery, open_in_slices, open_run,
-    open_run_within, open_saved, open_saved_in_slices, open_scenario, open_text, open_with, register_comparisons,
+    open_run_in_slices, open_run_within, open_saved, open_scenario, open_text, open_with, register_comparisons,
     statement_examples,
 };
 pub use registry::{
@@ -88,7 +88,7 @@ pub use registry::{
     register_words,
 };
 pub use scenario::lists::ListInfo;
-pub use scenario::parameters::{Overrides, ParameterInfo, ParameterType};
+pub use scenario::parameters::{Overrides, ParameterInfo};
 pub use scenario::rules::Rule;
 pub use views::spacetime::Selection;
 

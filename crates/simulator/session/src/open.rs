@@ -21,6 +21,7 @@ use consistory_protocol_api::AnySpec;
 use consistory_protocol_api::notation::parse_duration;
 use consistory_scene::Text;
 use std::cell::Cell;
+use std::pin::Pin;
 
 /// The source of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,22 +38,23 @@ pub fn open(fragment: &str) -> Result<Opened, SessionError> {
     slices::complete(open_in_slices(Source::Address(fragment)))
 }
 
-/// Opens a run in [`slices`], or a comparison at once.
+/// Opens a run or a comparison in [`slices`].
 pub async fn open_in_slices(source: Source<'_>) -> Result<Opened, SessionError> {
     let is_comparison = match source {
         Source::Address(fragment) => check_length(fragment).map(|()| comparison::is_address(fragment))?,
         Source::Text(text) => comparison::is_text(text),
     };
     if is_comparison {
-        return OPEN_COMPARISON.get().ok_or_else(|| SessionError::not_loaded(vec![COMPARISONS]))?(source);
+        return OPEN_COMPARISON.get().ok_or_else(|| SessionError::not_loaded(vec![COMPARISONS]))?(source).await;
     }
-    start(source, &Overrides::default(), u32::MAX).await.map(Opened::boxed)
+    open_run_in_slices(source, &Overrides::default()).await.map(Opened::boxed)
 }
 
 /// What opening a comparison lacks until [`register_comparisons`] is called, unless all code is linked.
 pub const COMPARISONS: MissingCode = MissingCode::Answers("comparisons");
 
-type OpenComparison = fn(Source<'_>) -> Result<Opened, SessionError>;
+type OpenComparison = fn(Source<'_>) -> Opening<'_>;
+type Opening<'a> = Pin<Box<dyn Future<Output = Result<Opened, SessionError>> + 'a>>;
 
 thread_local! {
     static OPEN_COMPARISON: Cell<Option<OpenComparison>> =
@@ -64,12 +66,14 @@ pub fn register_comparisons() {
     OPEN_COMPARISON.set(Some(open_comparison));
 }
 
-fn open_comparison(source: Source<'_>) -> Result<Opened, SessionError> {
-    let run = match source {
-        Source::Address(fragment) => comparison::open(fragment),
-        Source::Text(text) => comparison::ComparisonRun::from_text(text),
-    };
-    Ok(Opened::new(run?).boxed())
+fn open_comparison(source: Source<'_>) -> Opening<'_> {
+    Box::pin(async move {
+        let run = match source {
+            Source::Address(fragment) => comparison::open(fragment).await,
+            Source::Text(text) => comparison::ComparisonRun::from_text(text).await,
+        };
+        Ok(Opened::new(run?).boxed())
+    })
 }
 
 /// Returns whether a URL fragment has a payload or names a comparison, and so cannot be opened by [`open_gallery`].
@@ -105,20 +109,15 @@ pub fn open_with(source: Source<'_>, overrides: &Overrides) -> Result<Opened, Se
     open_run(source, overrides).map(Opened::boxed)
 }
 
-/// Opens a run saved by `Session::save`.
-pub fn open_saved(text: &str) -> Result<Opened, SessionError> {
-    slices::complete(open_saved_in_slices(text))
-}
-
-/// Opens a saved run in [`slices`].
-pub async fn open_saved_in_slices(text: &str) -> Result<Opened, SessionError> {
+/// Opens a run saved by `Session::save`, in [`slices`].
+pub async fn open_saved(text: &str) -> Result<Opened, SessionError> {
     let run = decode_saved(text)?;
     LiveRun::from_saved(registry::loaded_spec(&run.run.saved.run.protocol)?, &run).await.map(Opened::boxed)
 }
 
 impl<R: Session + 'static> Opened<R> {
     /// Wraps a run that has no view settings or warnings.
-    pub(crate) fn new(session: R) -> Self {
+    pub fn new(session: R) -> Self {
         Self { session, view: ViewState::default(), notice: None, unmet: Vec::new() }
     }
 
@@ -141,6 +140,11 @@ pub fn open_run_within(
     events_max: u32,
 ) -> Result<Opened<LiveRun>, SessionError> {
     slices::complete(start(source, overrides, events_max))
+}
+
+/// Does what [`open_run`] does, in [`slices`].
+pub async fn open_run_in_slices(source: Source<'_>, overrides: &Overrides) -> Result<Opened<LiveRun>, SessionError> {
+    start(source, overrides, u32::MAX).await
 }
 
 async fn start(source: Source<'_>, overrides: &Overrides, events_max: u32) -> Result<Opened<LiveRun>, SessionError> {

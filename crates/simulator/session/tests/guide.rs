@@ -3,6 +3,7 @@
 use consistory_scene::Arg;
 use consistory_session::comparison::ComparisonRun;
 use consistory_session::guide::{Advice, Rejection, Requirements, SEEDS, TOPICS, WORDS};
+use consistory_session::scenario::slices::complete;
 use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, Session, open_scenario};
 use consistory_testing as _;
@@ -58,7 +59,7 @@ fn english(key: &str) -> &'static str {
 
 /// Opens a comparison at its end.
 fn finished(text: &str) -> ComparisonRun {
-    let mut run = ComparisonRun::from_text(text).unwrap_or_else(|error| panic!("{text}{error:?}"));
+    let mut run = complete(ComparisonRun::from_text(text)).unwrap_or_else(|error| panic!("{text}{error:?}"));
     run.apply(Command::Seek { to: run.comparison().until }).expect("a time of the run");
     run
 }

@@ -24,7 +24,7 @@ pub struct CompileError {
 
 /// The category of a [`CompileError`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CompileErrorKind {
+enum CompileErrorKind {
     /// A words file is missing, inaccessible or not UTF-8.
     Read,
     /// A words file is malformed, lacks a translation or repeats a key.
@@ -36,11 +36,6 @@ pub enum CompileErrorKind {
 impl CompileError {
     fn new(kind: CompileErrorKind, file: impl Into<PathBuf>, reason: &dyn fmt::Display) -> Self {
         Self { kind, file: file.into(), reason: reason.to_string() }
-    }
-
-    /// Returns the category of the error.
-    pub fn kind(&self) -> CompileErrorKind {
-        self.kind
     }
 }
 
@@ -114,7 +109,7 @@ mod tests {
             (&[], CompileErrorKind::Write, "is writable"),
         ] {
             let error = compile(files, Path::new("missing/words.rs")).unwrap_err();
-            assert_eq!(error.kind(), kind);
+            assert_eq!(error.kind, kind);
             assert!(error.to_string().ends_with(remedy), "{error}");
         }
     }

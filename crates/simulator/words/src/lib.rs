@@ -31,7 +31,7 @@ mod compile;
 mod decoding;
 
 #[cfg(feature = "compile")]
-pub use compile::{CompileError, CompileErrorKind, compile, compile_where};
+pub use compile::{CompileError, compile, compile_where};
 pub use decoding::{DecodeError, decode, decode_lossy};
 
 /// One crate's strings in every language. The linker drops unreferenced tables, so a page can load other languages

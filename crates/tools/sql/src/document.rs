@@ -8,6 +8,7 @@ use crate::proposal::proposal;
 use crate::script::{SESSIONS_MAX, Script};
 use crate::source::Source;
 use consistory_session::SessionError;
+use consistory_session::scenario::slices::checkpoint;
 use sqlparser::tokenizer::Location;
 
 /// A script in the editor.
@@ -127,14 +128,17 @@ impl Document {
     }
 
     /// Translates the document, without running it.
-    pub fn script(&self, engine: Engine) -> Result<Script, Fault> {
+    pub async fn script(&self, engine: Engine) -> Result<Script, Fault> {
         if let Some(first) = self.unassigned.first() {
             return Err(Fault { place: Place::Unassigned, error: about("sql.unassigned", &first.text) });
         }
         let mut assembly = Assembly::new(engine);
         let mut size = self.setup.len();
         let setup = self.setup_sources(engine)?;
-        setup.iter().try_for_each(|source| assembly.add(source))?;
+        for source in &setup {
+            assembly.add(source)?;
+            checkpoint().await;
+        }
         let mut count = setup.len();
         for (index, line) in self.lines.iter().enumerate() {
             let mut add = || {
@@ -157,6 +161,7 @@ impl Document {
                     .try_for_each(|source| assembly.add(&Source { session, origin: Some(index), ..source }))
             };
             add().map_err(|error| Fault::at(Some(index), error))?;
+            checkpoint().await;
         }
         assembly.check_exactness()?;
         Ok(assembly.finish())

@@ -37,13 +37,17 @@ pub fn read(session: &dyn Session, client: ProcessId, text: &str) -> Result<Subm
     let run = session.as_run().expect("only a single run has a console");
     let engine = Engine::of_text(text).unwrap_or(engine_of(session));
     let pasted = Document::read(text, engine)?;
-    let edits = edits(run, client, text);
-    // One statement that is refused has more likely been mistyped than pasted.
-    let is_refused_script = edits.is_err()
-        && statements_of(&pasted).count() > 1
-        && (text.trim().contains('\n') || !pasted.unassigned.is_empty() || !pasted.proposed_tables(engine).is_empty());
-    if !is_refused_script && !defines_tables(&pasted, engine) && !has_several_sessions(text, engine) {
-        return edits.map(Submission::Statements);
+    if !defines_tables(&pasted, engine) && !has_several_sessions(text, engine) {
+        let edits = edits(run, client, text);
+        // One statement that is refused has more likely been mistyped than pasted.
+        let is_refused_script = edits.is_err()
+            && statements_of(&pasted).count() > 1
+            && (text.trim().contains('\n')
+                || !pasted.unassigned.is_empty()
+                || !pasted.proposed_tables(engine).is_empty());
+        if !is_refused_script {
+            return edits.map(Submission::Statements);
+        }
     }
     let mut worksheet = Worksheet::of_run(run);
     // The earlier statements may have used the table that is dropped, so the run starts again from their committed rows.

@@ -11,8 +11,8 @@ use consistory_kernel::{ProcessId, Time};
 use consistory_session::Session;
 use consistory_transactions::isolation::language::{self, Level, Scope};
 
-/// Adds [`Caveat::Purge`] to the first of a run's `entries` that is different without a purge.
-pub(crate) fn add_caveat(entries: &mut [(Time, ConsoleEntry)], script: &Script, run: &dyn Session) -> Result<()> {
+/// Adds [`Caveat::Purge`] to the first of a run's `rows` that is different without a purge.
+pub(crate) async fn add_caveat(rows: &mut [(Time, ConsoleEntry)], script: &Script, run: &dyn Session) -> Result<()> {
     if script.sessions().len() < 2 || !results::console(run)?.has_purged() {
         return Ok(());
     }
@@ -22,10 +22,10 @@ pub(crate) fn add_caveat(entries: &mut [(Time, ConsoleEntry)], script: &Script, 
     let level = language::Statement::SetLevel(Scope::Transaction, Level::RepeatableRead);
     let snapshot = [level, language::Statement::BeginWithSnapshot];
     unpurged.setup.extend(snapshot.map(|statement| Statement::implied(holder, statement)));
-    let mut other_run = unpurged.open(&overrides(run, script.engine, None))?.session;
+    let mut other_run = unpurged.open_in_slices(&overrides(run, script.engine, None)).await?.session;
     let end = other_run.now();
-    let others = results::until(&mut other_run, end)?.into_iter().filter(|(_, other)| other.client != holder);
-    for ((_, entry), (_, other)) in entries.iter_mut().zip(others) {
+    let others = results::until(&mut other_run, end).await?.into_iter().filter(|(_, other)| other.client != holder);
+    for ((_, entry), (_, other)) in rows.iter_mut().zip(others) {
         if entry.client != other.client || entry.response != other.response {
             entry.caveats.push(Caveat::Purge);
             break;

@@ -50,7 +50,7 @@ pub struct Row {
 
 impl Report {
     /// Builds the report by replaying the script's run up to its cursor.
-    pub fn new(script: &Script, run: &mut dyn Session) -> Result<Self, Fault> {
+    pub async fn new(script: &Script, run: &mut dyn Session) -> Result<Self, Fault> {
         let mut report = Self { sessions: script.sessions(), ..Self::default() };
         // The number of statements that each client has sent so far.
         let mut sent_counts = Map::<ProcessId, usize>::new();
@@ -58,8 +58,8 @@ impl Report {
         let setup_end = script.time_of(0);
         let end = run.now();
         let has_clock = script.all_statements().any(|statement| statement.operation.contains("now()"));
-        let mut entries = results::until(run, end)?;
-        purge::add_caveat(&mut entries, script, run)?;
+        let mut entries = results::until(run, end).await?;
+        purge::add_caveat(&mut entries, script, run).await?;
         for (time, entry) in entries {
             let client = entry.client;
             let is_resumed = report.waiting.contains(&client);

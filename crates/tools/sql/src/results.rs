@@ -3,6 +3,7 @@
 use crate::errors::Result;
 use consistory_kernel::Time;
 use consistory_scene::{Text, text};
+use consistory_session::scenario::slices::checkpoint;
 use consistory_session::{Command, Session, SessionError};
 pub use consistory_transactions::isolation::console::{Access, Caveat, Console, ConsoleEntry, Response, Trouble};
 
@@ -18,7 +19,7 @@ pub fn console(session: &dyn Session) -> Result<Console<'_>> {
 }
 
 /// Replays a run up to a time, and returns each statement's entry in the console with the time at which it appeared.
-pub fn until(session: &mut dyn Session, end: Time) -> Result<Vec<(Time, ConsoleEntry)>> {
+pub async fn until(session: &mut dyn Session, end: Time) -> Result<Vec<(Time, ConsoleEntry)>> {
     let mut entries = Vec::new();
     // How much of the console's output has been collected.
     let mut position = 0;
@@ -30,6 +31,7 @@ pub fn until(session: &mut dyn Session, end: Time) -> Result<Vec<(Time, ConsoleE
         position = console.position();
         // Continue at the time of the next event, if there is a later one.
         next_time = session.next_event().filter(|next| *next > time);
+        checkpoint().await;
     }
     session.apply(Command::Seek { to: end })?;
     Ok(entries)

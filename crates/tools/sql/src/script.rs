@@ -9,8 +9,9 @@ use crate::source::Source;
 use consistory_kernel::{MS, ProcessId, Set, Time};
 use consistory_protocol_api::notation::duration_text;
 use consistory_scene::{Text, text};
+use consistory_session::scenario::slices::complete;
 use consistory_session::words::args::plain;
-use consistory_session::{Command, LiveRun, Opened, Overrides, Session, SessionError, open_run};
+use consistory_session::{Command, LiveRun, Opened, Overrides, Session, SessionError, open_run_in_slices};
 use consistory_transactions::isolation::language::{self, Verb};
 
 /// The diagram and the editor have columns for at least this many sessions, even if the script uses fewer.
@@ -161,12 +162,15 @@ impl Script {
 
     /// Runs the script to its end. If a statement of the setup fails, its error is returned.
     pub fn open(&self, overrides: &Overrides) -> Result<Opened<LiveRun>> {
-        let scenario = self.scenario();
-        let mut opened =
-            open_run(consistory_session::Source::Text(&scenario), overrides).map_err(SessionError::without_position)?;
+        complete(self.open_in_slices(overrides))
+    }
+
+    pub(crate) async fn open_in_slices(&self, overrides: &Overrides) -> Result<Opened<LiveRun>> {
+        let opened = open_run_in_slices(consistory_session::Source::Text(&self.scenario()), overrides).await;
+        let mut opened = opened.map_err(SessionError::without_position)?;
         let end = opened.session.now();
         let setup_end = self.time_of(0).min(end);
-        let setup_results = results::until(&mut opened.session, setup_end)?;
+        let setup_results = results::until(&mut opened.session, setup_end).await?;
         for (statement, (_, entry)) in self.setup.iter().zip(setup_results) {
             if let Response::Error(message) = entry.response {
                 return Err(SessionError::new(message).at(statement.line.unwrap_or(1), 1));

@@ -32,6 +32,13 @@ const CHECK_HISTORY: &str = "const [count] = arguments;
     field.files = files.files;
     field.dispatchEvent(new Event('change', { bubbles: true }));";
 
+const COMPARISON: &str = "versus primary-backup acks=0, primary-backup acks=1, raft
+set seed=4 nodes=5 clients=2
+at 0ms workload c1 write=2 read=1 every=50ms
+at 600ms partition {n1 c1} {n2 n3 n4 n5 c2}
+at 2s heal
+";
+
 const TIMELINE: &str = "Simulation time";
 const PANELS: &str = "Walkthrough, Properties, Details, Algorithm, Sequence, Operations, Log, Compare, Events, \
     Messages, Space-time, What if?, Parameters, Rules";
@@ -49,7 +56,7 @@ const PAGES: [&str; 7] = [
 type Action = fn(&Page<'_>, &Browser);
 
 /// In this order, each action finds the controls that it needs.
-const ACTIONS: [(&str, Action); 11] = [
+const ACTIONS: [(&str, Action); 13] = [
     ("go to the end", |_, browser| {
         browser.focus("slider", TIMELINE);
         browser.press_key(&Key::End);
@@ -62,6 +69,8 @@ const ACTIONS: [(&str, Action); 11] = [
     ("crash a node", |page, _| page.click_on_card("n2", "Crash")),
     ("next step", |_, browser| browser.click("button", "Next")),
     ("ask why", |_, browser| browser.click("button", "Why?")),
+    ("go beyond the end", |_, browser| browser.drag_along("slider", TIMELINE, [0.98, 0.99])),
+    ("remove the crash", |_, browser| browser.click("button", "Remove crash n2")),
     ("play by hand", |_, browser| browser.click("button", "By hand")),
     ("play freely", |_, browser| browser.click("button", "Free play")),
 ];
@@ -122,6 +131,15 @@ fn use_tools(page: &Page<'_>, scale: usize, record: &mut dyn FnMut(&'static str,
         page.set_fragment(address);
         browser.wait_for_element(selector);
     };
+    open("#/p/raft", ".card");
+    record("open a comparison", &|| {
+        browser.click("button", "Share link");
+        page.paste(&format!("{COMPARISON}run {}s", 4 * scale));
+        browser.click("button", "Open");
+        browser.wait_for_element(".versus-run .card");
+    });
+    record("go to its end", &|| _ = browser.execute_async(programs::TIME_KEY, &[json!("End")]));
+    record("crash a node of each", &|| browser.call_on("[aria-label='Actions for n2'] button", "click()"));
     record("the checker", &|| open("#/check", "#own-file"));
     record("check a history", &|| {
         browser.execute(CHECK_HISTORY, &[json!(600 * scale)]);
@@ -133,7 +151,9 @@ fn use_tools(page: &Page<'_>, scale: usize, record: &mut dyn FnMut(&'static str,
     record("paste SQL", &|| _ = browser.execute_async(sql::TIME_SCRIPT, &[json!(script), json!("id=777")]));
     record("replay SQL", &|| _ = browser.execute_async(sql::TIME_REPLAY, &[json!("Read committed")]));
     record("the page for logs", &|| open("#/code/logs", ".log-drop"));
-    record("open logs", &|| _ = browser.execute_async(raft_logs::TIME_DROP, &[json!(raft_logs::log(10_000 * scale))]));
+    browser.execute(raft_logs::MAKE_FILE, &[json!(raft_logs::log(10_000 * scale))]);
+    browser.execute_async(TAKE_LONGEST, &[]);
+    record("open logs", &|| _ = browser.execute_async(raft_logs::TIME_DROP, &[]));
     record("the editor", &|| open("#/code/lin-kv", ".program .card"));
     record("open a program", &|| {
         drop_file(browser, ".program-source", "node.js", &programs::read("raft.js"));
@@ -157,7 +177,8 @@ fn use_tools(page: &Page<'_>, scale: usize, record: &mut dyn FnMut(&'static str,
     });
     record("crash its node in the past", &|| {
         browser.execute_async(programs::TIME_KEY, &[json!("PageDown")]);
-        page.click_on_card("n1", "Crash");
+        // The cards may still be moving, so the pointer would miss.
+        browser.call_on("[aria-label='Actions for n1'] button", "click()");
         browser.execute_async(programs::TIME_KEY, &[json!("PageUp")]);
     });
 }

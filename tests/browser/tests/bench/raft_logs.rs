@@ -12,9 +12,12 @@ use std::time::Instant;
 const NODES: usize = 5;
 const ROUNDS_PER_TERM: usize = 50;
 
-/// Drops a text on the page as a log file. Returns the milliseconds until the run's figure and caption are painted.
-pub(crate) const TIME_DROP: &str = "const [text, done] = arguments, dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([text], 'test.log'));
+/// Makes a log file of a text. This is not timed, because receiving the text from the driver blocks the page.
+pub(crate) const MAKE_FILE: &str = "window.logFile = new File([arguments[0]], 'test.log');";
+
+/// Drops that file on the page. Returns the milliseconds until the run's figure and caption are painted.
+pub(crate) const TIME_DROP: &str = "const [done] = arguments, dataTransfer = new DataTransfer();
+    dataTransfer.items.add(logFile);
     const start = performance.now();
     document.querySelector('.log-drop').dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer }));
     const isShown = () => document.querySelector('.log-page .card') && document.querySelector('.step-next');
@@ -62,7 +65,8 @@ pub(crate) fn in_page() {
     // Wait until the service worker has stored the page's offline copy. Before that, the browser's start-up keeps
     // another CPU core busy, which would distort the times.
     browser.execute_async("const done = arguments[0]; navigator.serviceWorker.ready.then(() => done());", &[]);
-    let opening = browser.execute_async(TIME_DROP, &[json!(log(100_000))]).as_f64().expect("milliseconds");
+    browser.execute(MAKE_FILE, &[json!(log(100_000))]);
+    let opening = browser.execute_async(TIME_DROP, &[]).as_f64().expect("milliseconds");
     wait_for(&browser, ".program-verdict.tone-good");
     print("logs_open_ms", opening, "ms for 100,000 records");
     // These keys move the timeline's cursor: first across the whole run, and then in smaller jumps.

@@ -201,6 +201,59 @@ pub(crate) fn a_pasted_script_is_corrected_and_tried_in_all_orders(engine: Engin
     page.assert_no_errors();
 }
 
+pub(crate) fn a_long_script_can_be_changed_while_it_runs(engine: Engine) {
+    // The second click comes before the first change has run. Returns whether the editor was busy then.
+    const REMOVE_TWO: &str = "const [done] = arguments;
+        const removeLast = () => document.querySelector('.script-line:last-child .script-tools > :last-child').click();
+        removeLast();
+        setTimeout(() => { done(!!document.querySelector('.script[aria-busy]')); removeLast(); });";
+    let site = sites::strict();
+    let browser = Browser::start(engine);
+    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/isolation/two-terminals", site.address()));
+    let rows: Vec<_> = (1..=500).map(|id| format!("({id},0)")).collect();
+    let table = format!("CREATE TABLE a (id int PRIMARY KEY, n int); INSERT INTO a VALUES {};", rows.join(","));
+    let script = [table, "\nT1: UPDATE a SET n=n+1; SELECT sum(n) FROM a;".repeat(15)].concat();
+    browser.wait_for_element(".prompt textarea");
+    browser.call_on(".prompt textarea", "focus()");
+    browser.execute("document.execCommand('insertText', false, arguments[0])", &[script.into()]);
+    browser.press_key(&Key::Enter);
+    let wait_for_last = |number: u32, sum| {
+        wait_for_text(&browser, &format!(".script:not([aria-busy]) .script-line:nth-child({number}):last-child"), sum);
+    };
+    wait_for_last(30, "7500");
+    assert_eq!(browser.execute_async(REMOVE_TWO, &[]), true);
+    wait_for_last(28, "7000");
+    browser.click("button", "Undo");
+    wait_for_last(30, "7500");
+    page.assert_no_errors();
+}
+
+pub(crate) fn a_long_run_is_replayed_over_several_frames(engine: Engine) {
+    const GO_ON: &str = "const [done] = arguments, slider = document.querySelector('.scrubber');
+        const press = () => {
+          if (slider.ariaValueNow >= 200000) return done();
+          slider.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageUp', bubbles: true }));
+          setTimeout(press);
+        };
+        press();";
+    // Returns the first time that the timeline shows afterwards.
+    const REMOVE: &str = "const [done] = arguments, slider = document.querySelector('.scrubber');
+        const report = () => done(Number(slider.ariaValueNow));
+        new MutationObserver(report).observe(slider, { attributeFilter: ['aria-valuenow'] });
+        document.querySelector('[aria-label=\"Remove crash n2\"]').click();";
+    let site = sites::strict();
+    let browser = Browser::start(engine);
+    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
+    page.open_scenario("protocol raft\nset nodes=9\nworkload c1 write=1 think=100ms\nrun 300s\ncursor 1s");
+    page.click_on_card("n2", "Crash");
+    browser.execute_async(GO_ON, &[]);
+    let shown_ms = browser.execute_async(REMOVE, &[]).as_u64().expect("a time");
+    assert!(shown_ms < 200_000, "{shown_ms} ms were replayed at once");
+    page.wait_for_position("the same time", |position| position.time_us >= 200_000_000);
+    assert!(!page.nodes("Crashed").contains(&"n2".to_owned()));
+    page.assert_no_errors();
+}
+
 /// Typing a statement drops the scenario's remaining actions, and a button then offers to restore them.
 pub(crate) fn typed_sql_replaces_the_script(engine: Engine) {
     let site = sites::strict();

@@ -8,7 +8,7 @@
 use super::{Defects, Frame};
 use consistory_kernel::{ProcessId, ProcessStatus};
 use consistory_scene::figure::{Ink, Item};
-use consistory_scene::{Arg, Scene, Status, Subject, Text, text};
+use consistory_scene::{Arg, Scene, Subject, Text, text};
 use consistory_session::LiveRun;
 use consistory_session::export::Wording;
 
@@ -47,7 +47,7 @@ fn is_wrong_side_title(text: &Text, scene: &Scene) -> bool {
     // The title's numbers count only the nodes that vote. So the title's side must have `count` running voters, and may
     // also have any number of the cluster's non-voters.
     let non_voters = scene.cards.len().saturating_sub(total);
-    let running = |side: &[ProcessId]| side.iter().filter(|id| scene.status(**id) == Some(Status::Up)).count();
+    let running = |side: &[ProcessId]| side.iter().filter(|id| scene.status(**id) == Some(ProcessStatus::Up)).count();
     let plausible_sizes = count..=count + non_voters;
     let matches_a_side = scene.sides().iter().any(|side| plausible_sizes.contains(&running(side)));
     let is_majority = 2 * count > total;
@@ -113,7 +113,7 @@ fn misdescribed_entry(frame: &Frame, wording: &Wording<'_>) -> Option<String> {
 
 /// Returns whether two frames have the same time, and differ by a crash, a pause or a partition.
 fn differs_by_fault(previous: &Frame, frame: &Frame) -> bool {
-    let stopped = |frame: &Frame| frame.scene.cards.iter().filter(|card| card.status != Status::Up).count();
+    let stopped = |frame: &Frame| frame.scene.cards.iter().filter(|card| card.status != ProcessStatus::Up).count();
     previous.now == frame.now && (stopped(frame) > stopped(previous) || previous.scene.groups != frame.scene.groups)
 }
 

@@ -5,8 +5,9 @@
 
 use super::{page, step, texts};
 use consistory_conformance::figures::SCREENS;
+use consistory_kernel::MarkKind;
+use consistory_scene::Fate;
 use consistory_scene::figure::{Track, Viewport};
-use consistory_scene::{Fate, MarkKind};
 use consistory_session::words::Language;
 use std::collections::BTreeSet;
 

@@ -4,6 +4,7 @@ use super::run;
 use consistory_kernel::{MS, Time};
 use consistory_session::analysis::summary::RunSummary;
 use consistory_session::comparison::{ComparisonRun, find};
+use consistory_session::scenario::slices::complete;
 use consistory_session::{Command, Session};
 
 fn metric(session: &dyn Session, id: &str) -> Option<u64> {
@@ -13,7 +14,7 @@ fn metric(session: &dyn Session, id: &str) -> Option<u64> {
 /// Returns a metric of heartbeats, SWIM and Lifeguard at one time of their comparison.
 fn detector_metrics(id: &str, at: Time) -> [u64; 3] {
     let (_, text) = find("detectors").expect("the comparison exists");
-    let mut comparison = ComparisonRun::from_text(text).expect("the comparison is valid");
+    let mut comparison = complete(ComparisonRun::from_text(text)).expect("the comparison is valid");
     comparison.apply(Command::Seek { to: at }).expect("the time is in the run");
     [0, 1, 2].map(|index| metric(&**comparison.entries()[index].session.borrow(), id).expect("the metric has a value"))
 }

@@ -57,11 +57,6 @@ impl Object {
         }
     }
 
-    /// Returns the object type with this id.
-    pub fn from_id(id: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|object| object.id() == id)
-    }
-
     /// Returns the default initial state. For transactions, a state is a list of key–value pairs.
     pub fn initial(self) -> Value {
         match self {

@@ -1,16 +1,8 @@
 //! What each kind of object permits.
 
 use crate::notation::{check, verdict};
-use consistory_checks::Object::{self, Counter, KeyValue, ListAppend, Lock, Queue, Set};
+use consistory_checks::Object::{Counter, KeyValue, ListAppend, Lock, Queue, Set};
 use consistory_checks::{Call, Model, Recorder, Value};
-
-#[test]
-fn ids_round_trip() {
-    for object in Object::ALL {
-        assert_eq!(Object::from_id(object.id()), Some(object));
-    }
-    assert_eq!(Object::from_id("stack"), None);
-}
 
 #[test]
 fn keys_are_independent() {

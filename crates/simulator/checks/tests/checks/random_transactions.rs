@@ -216,7 +216,7 @@ proptest! {
         // Only an `Isolation` assumes that writes follow reads, which matters for read uncommitted.
         for model in ConsistencyModel::for_object(Transactions).filter(|model| model.basic() != Model::ReadUncommitted) {
             let holds = model.decide(case(&history), &mut Budget::default()).is_valid() != Some(false);
-            let violation = Isolation::from_name(model.id()).unwrap().first_violation(case(&history), &Budget::default());
+            let violation = Isolation::from_name(model.id()).unwrap().check(case(&history), &Budget::default()).ok().flatten();
             prop_assert!(!is_traceable || violation.is_none() == holds, "{:?} under {} of {:?}", violation, model.id(), &history);
         }
     }

@@ -17,7 +17,7 @@ const CHANGED_READ: &str = "c1 0..9 txn w:x:1; c2 0..9 txn r:x r:x -> [nil,1]";
 fn violation(text: &str, model: &str) -> Option<Violation> {
     let history = &history(&text.replace(';', "\n"), Object::Transactions);
     let case = Case { history, object: Object::Transactions, initial: &Value::Nil };
-    Isolation::from_name(model).unwrap().first_violation(case, &Budget::default())
+    Isolation::from_name(model).unwrap().check(case, &Budget::default()).ok().flatten()
 }
 
 /// Checks which models reject a history. The first model that rejects it must report the anomaly `name`. If no

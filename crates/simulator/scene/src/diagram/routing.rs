@@ -8,8 +8,8 @@ use super::process_lines::DrawnPast;
 use super::{DrawnEntry, Slots};
 use crate::graphics::{Item, Obstacles};
 use crate::layout::Point;
-use crate::{Rect, Scene, Status};
-use consistory_kernel::{MessageId, ProcessId};
+use crate::{Rect, Scene};
+use consistory_kernel::{MessageId, ProcessId, ProcessStatus};
 
 /// The least length of a route on which a message's direction can be read, in unscaled CSS pixels.
 pub const ROUTE_LENGTH_MIN: f64 = 48.0;
@@ -74,7 +74,12 @@ pub(crate) struct Routing {
 impl Routing {
     pub(crate) fn of(scene: &Scene) -> Self {
         let with = |status| scene.cards.iter().filter(|card| card.status == status).map(|card| card.id).collect();
-        Self { crashed: with(Status::Crashed), paused: with(Status::Paused), sides: scene.sides(), ..Self::default() }
+        Self {
+            crashed: with(ProcessStatus::Crashed),
+            paused: with(ProcessStatus::Paused),
+            sides: scene.sides(),
+            ..Self::default()
+        }
     }
 
     /// Returns whether the current partition separates two processes.

@@ -1,6 +1,7 @@
 //! Decides what a card says about its node's status and faults, for the page and for pictures.
 
-use crate::{Arg, Card, Health, Status, Text, text};
+use crate::{Arg, Card, Health, Text, text};
+use consistory_kernel::ProcessStatus;
 
 /// One fault of a node that is running.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,10 +16,10 @@ impl Card {
     /// Returns the node's role, or its status if it is not running.
     pub fn shown_role(&self) -> Text {
         match self.status {
-            Status::Up => self.role.clone(),
-            Status::Crashed => Text::key("stage.crashed"),
-            Status::Paused => Text::key("stage.paused"),
-            Status::Absent => Text::key("kernel.status.absent"),
+            ProcessStatus::Up => self.role.clone(),
+            ProcessStatus::Crashed => Text::key("stage.crashed"),
+            ProcessStatus::Paused => Text::key("stage.paused"),
+            ProcessStatus::Absent => Text::key("kernel.status.absent"),
         }
     }
 }

@@ -15,8 +15,8 @@ use crate::graphics::scale::{height, line, radius, space, symbol};
 use crate::graphics::variant::{CellMetrics, Metrics};
 use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Variant, as_length};
 use crate::layout::Point;
-use crate::{Card, Cell, Gauge, QuorumProgress, Rect, Status, Strip, StripKind, Text, Tone, Translate};
-use consistory_kernel::ProcessId;
+use crate::{Card, Cell, Gauge, QuorumProgress, Rect, Strip, StripKind, Text, Tone, Translate};
+use consistory_kernel::{ProcessId, ProcessStatus};
 
 /// The distance between two dots of a quorum.
 const DOT_PITCH: f64 = 11.0;
@@ -72,7 +72,7 @@ impl Boxed<'_> {
         let mut item = Item::at("card", self.rect);
         let outline = self.outline.translated(Point { x: -self.rect.centre.x, y: -self.rect.centre.y });
         // A card in a frame has no background of its own, except for the hatching of a paused node.
-        if self.outline == self.rect || self.card.status == Status::Paused {
+        if self.outline == self.rect || self.card.status == ProcessStatus::Paused {
             item.shapes = background(self.card, self.rect.centred(), radius::CARD);
         }
         item.shapes.push(border(self.card, outline, radius::CARD, self.mark));
@@ -110,7 +110,7 @@ impl Boxed<'_> {
         let icon_box = Rect::square(Point { x: inner.left() + symbol::CROSS, y: line_y(0) }, symbol::CROSS);
         let mut left = inner.left();
         let mut timer = None;
-        if card.status == Status::Crashed {
+        if card.status == ProcessStatus::Crashed {
             item.shapes.push(cross(icon_box.centre));
             left += TIMER_ROOM;
         } else if card.timer.is_some() && has_several_lines {

@@ -3,7 +3,8 @@
 use super::scale::{dashes, font_size, line, space, symbol};
 use super::{Font, Ink, Item, Shape, Variant};
 use crate::layout::Point;
-use crate::{Card, Emphasis, Rect, Status, Text, Tone, Translate};
+use crate::{Card, Emphasis, Rect, Text, Tone, Translate};
+use consistory_kernel::ProcessStatus;
 
 /// The distance between the lines that hatch a paused card.
 const HATCH_SPACING: f64 = 9.0;
@@ -17,13 +18,13 @@ const CROSS_PER_RADIUS: f64 = 0.4;
 impl Card {
     /// Returns whether the node is crashed or not a member.
     pub(crate) fn is_down(&self) -> bool {
-        matches!(self.status, Status::Crashed | Status::Absent)
+        matches!(self.status, ProcessStatus::Crashed | ProcessStatus::Absent)
     }
 
     /// Returns whether the node is paused or has an emphasised role, such as leader. A notable role is shown even on
     /// the smallest cards.
     pub(crate) fn has_notable_role(&self) -> bool {
-        self.status == Status::Paused || (self.status == Status::Up && self.emphasis != Emphasis::Plain)
+        self.status == ProcessStatus::Paused || (self.status == ProcessStatus::Up && self.emphasis != Emphasis::Plain)
     }
 
     /// Returns the colour of the node's name.
@@ -34,29 +35,29 @@ impl Card {
     /// Returns the colour of [the node's role or status](Self::shown_role).
     pub(crate) fn role_ink(&self) -> Ink {
         match (self.status, self.emphasis) {
-            (Status::Crashed, _) => Ink::Tone(Tone::Bad),
-            (Status::Absent, _) => Ink::Faint,
-            (Status::Paused, _) => Ink::Text,
-            (Status::Up, Emphasis::Plain) => Ink::Soft,
-            (Status::Up, Emphasis::Tentative | Emphasis::Strong) => Ink::of_text(self.tone),
+            (ProcessStatus::Crashed, _) => Ink::Tone(Tone::Bad),
+            (ProcessStatus::Absent, _) => Ink::Faint,
+            (ProcessStatus::Paused, _) => Ink::Text,
+            (ProcessStatus::Up, Emphasis::Plain) => Ink::Soft,
+            (ProcessStatus::Up, Emphasis::Tentative | Emphasis::Strong) => Ink::of_text(self.tone),
         }
     }
 
     /// Returns the tone of things that matter only while the node is up, such as its timer.
     pub(crate) fn running_tone(&self) -> Tone {
-        if self.status == Status::Up { self.tone } else { Tone::Muted }
+        if self.status == ProcessStatus::Up { self.tone } else { Tone::Muted }
     }
 }
 
 /// Returns the background of a card: grey if the node is down, and hatched if it is paused.
 pub(crate) fn background(card: &Card, rect: Rect, radius: f64) -> Vec<Shape> {
     let ink = match card.status {
-        Status::Up | Status::Paused => Ink::Card,
-        Status::Crashed => Ink::Panel,
-        Status::Absent => Ink::Paper,
+        ProcessStatus::Up | ProcessStatus::Paused => Ink::Card,
+        ProcessStatus::Crashed => Ink::Panel,
+        ProcessStatus::Absent => Ink::Paper,
     };
     let mut shapes = vec![Shape::rounded(rect, radius).filled(ink)];
-    if card.status == Status::Paused {
+    if card.status == ProcessStatus::Paused {
         // The inset keeps the hatching inside the rounded corners.
         let area = rect.expanded(-radius / 3.0);
         // Each hatch line rises to the right at 45°. It starts at `start_x`, at the height of the bottom edge.
@@ -83,7 +84,7 @@ pub(crate) fn border(card: &Card, rect: Rect, radius: f64, mark: Option<Tone>) -
         Emphasis::Plain | Emphasis::Tentative => line::THICK,
     };
     let role_ink = if emphasis == Emphasis::Plain { Ink::LineStrong } else { Ink::Tone(card.tone) };
-    let is_dashed = emphasis == Emphasis::Tentative || card.status == Status::Absent;
+    let is_dashed = emphasis == Emphasis::Tentative || card.status == ProcessStatus::Absent;
     // With this inset, a thin border lies exactly inside the card.
     let inset = line::THIN / 2.0;
     let line = Shape::rounded(rect.expanded(-inset), radius).stroked(mark.map_or(role_ink, Ink::Tone), width);

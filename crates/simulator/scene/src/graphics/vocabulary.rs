@@ -3,8 +3,8 @@
 //! Texts need no markup for this. The elements of a diagram declare their names, and any text can be searched for those
 //! names: a walkthrough's step, a user's own narration, or a lesson.
 
-use crate::{Emphasis, Message, Scene, Status, Text, Tone, Translate, sort};
-use consistory_kernel::{MessageId, ProcessId};
+use crate::{Emphasis, Message, Scene, Text, Tone, Translate, sort};
+use consistory_kernel::{MessageId, ProcessId, ProcessStatus};
 use core::ops::Range;
 
 /// The lowest rank. If several targets share a name, the target with the highest rank determines the name's colour.
@@ -80,7 +80,7 @@ impl Vocabulary {
         for card in &scene.cards {
             let target = Target::Process(card.id);
             self.add(&card.name, Tone::Neutral, target.clone());
-            if matches!(card.status, Status::Up | Status::Paused) {
+            if matches!(card.status, ProcessStatus::Up | ProcessStatus::Paused) {
                 let tone = (card.emphasis != Emphasis::Plain).then_some(card.tone);
                 self.add_ranked(&translate(&card.role), tone, ORDINARY_RANK, target.clone());
                 // The badge is the node's epoch, such as "term 2". A badge without a translation key may be a bare

@@ -15,8 +15,7 @@ pub enum Command {
         to: Time,
     },
     /// Advances like [`Command::Advance`], but stops after `events` events, so that a large cluster with many
-    /// simultaneous events does not block the caller. Playback sends this a few times per frame. Comparisons ignore the
-    /// limit.
+    /// simultaneous events does not block the caller. In a comparison, the limit applies to each run.
     Play {
         /// The virtual time to reach.
         to: Time,

@@ -6,15 +6,10 @@ use super::walkthrough::Walkthrough;
 use crate::SessionError;
 use crate::links::payload::ViewState;
 use crate::scenario::SettingNotice;
-use crate::scenario::rules::Rule;
-use crate::views::diff::Instant;
 use crate::views::halt::Halt;
-use crate::views::spacetime::{EventPoints, Selection};
-use consistory_checks::Object;
-use consistory_kernel::{Counters, MessageId, ProcessId, StepId, Time};
-use consistory_protocol_api::Names;
+use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_scene::diagram::Diagram;
-use consistory_scene::{Card, Check, ColourScheme, FeedLine, Message, Metric, Scene, Text, TimelineView};
+use consistory_scene::{Check, FeedLine, Message, Scene, Text, TimelineView};
 use std::rc::Rc;
 
 /// A live run, as seen and controlled by the page, the command line, tests and embedding hosts.
@@ -37,8 +32,6 @@ pub trait Session {
     fn next_event(&self) -> Option<Time>;
     /// Returns the digest of the run up to the cursor.
     fn digest(&self) -> u64;
-    /// Returns the cursor's position: its branch, and its moment on that branch.
-    fn here(&self) -> Instant;
 
     /// Returns the scene at the cursor. The same `Rc` is returned until a step changes the scene.
     fn scene(&self) -> Rc<Scene>;
@@ -46,10 +39,6 @@ pub trait Session {
     /// `Rc` is returned for as long as the diagram is the same. A large cluster and a comparison have none.
     fn diagram(&self, _selected: Option<ProcessId>) -> Option<Rc<Diagram>> {
         None
-    }
-    /// Returns the labels of the messages in flight, or nothing if there are too many to read.
-    fn message_labels(&self) -> Vec<(MessageId, Text)> {
-        Vec::new()
     }
     /// Returns the messages in flight as the main view describes them, or nothing if there are more than
     /// [`Message::DESCRIBED_MAX`]. `with_ended` adds those that arrived or were lost at this instant, which costs as much
@@ -67,14 +56,6 @@ pub trait Session {
     fn timeline_outline(&self) -> TimelineView {
         TimelineView { bands: Vec::new(), marks: Vec::new(), ..self.timeline() }
     }
-    /// Returns the events of the current branch from step `from` on, as points of a space-time diagram.
-    fn spots(&self, from: StepId) -> EventPoints;
-    /// Returns the step that a selection refers to: the step itself, a message's send, or a process's last step.
-    fn step_of(&self, selection: Selection) -> Option<StepId>;
-    /// Returns the type of the object that the clients share.
-    fn object(&self) -> Object;
-    /// Returns an example of each client operation, in the scenario language.
-    fn forms(&self) -> &'static [&'static str];
     /// Returns the run's walkthrough: its title, its narration and a hint on what to try.
     fn story(&self) -> Walkthrough;
     /// Returns the narration's step at the cursor, whose subjects the diagram highlights. It is cheaper than
@@ -129,24 +110,6 @@ pub trait Session {
     fn main_finding(&self) -> Option<Violation> {
         self.findings().into_iter().next()
     }
-    /// Returns the run's seed.
-    fn seed(&self) -> u64;
-    /// Returns the run's counters at the cursor.
-    fn counters(&self) -> Counters;
-    /// Returns the number of acknowledged writes lost up to the cursor, or `None` if the protocol does not count them.
-    fn lost_writes(&self) -> Option<u64>;
-    /// Returns an epoch under the protocol's name for it, such as "term 2" or "view 2".
-    fn epoch_text(&self, _epoch: u64) -> Option<Text> {
-        None
-    }
-    /// Returns whether the statements `byzantine` and `alter` apply.
-    fn has_byzantine_faults(&self) -> bool {
-        false
-    }
-    /// Returns the behaviour of a Byzantine node, or `None` for a correct one.
-    fn behaviour(&self, _id: ProcessId) -> Option<consistory_kernel::Behaviour> {
-        None
-    }
     /// Returns the run, if this session is a single one.
     fn as_run(&self) -> Option<&crate::LiveRun> {
         None
@@ -163,23 +126,11 @@ pub trait Session {
 
     /// Returns every property with its state at the cursor.
     fn checks(&self) -> Vec<Check>;
-    /// Returns the protocol's own metrics at the cursor.
-    fn figures(&self) -> Vec<Metric>;
-    /// Returns a node's card at the cursor, even in a large cluster, whose scene omits cards.
-    fn card(&self, id: ProcessId) -> Option<Card>;
-    /// Returns the names of a run's processes, including the nodes of a large cluster. A comparison has none.
-    fn names(&self) -> Names;
-    /// Returns the hops by which information reached a node, each with its time, earliest first.
-    fn propagation_path(&self, id: ProcessId) -> Vec<(ProcessId, Time)>;
     /// Returns the limit at which the run has stopped, if the cursor has reached it. A comparison lists one for each
     /// system that has stopped.
     fn halts(&self) -> Vec<Halt>;
-    /// Returns the node attributes that the large-cluster view can display.
-    fn aspects(&self) -> &'static [ColourScheme];
     /// Returns the parameters and statements that do not take effect as written, given the parameters at the cursor.
     fn setting_notices(&self) -> Vec<SettingNotice>;
-    /// Returns the protocol rules that can be disabled.
-    fn rules(&self) -> Vec<Rule>;
 }
 
 /// A property violation.

@@ -47,26 +47,26 @@ pub fn is_address(fragment: &str) -> bool {
 }
 
 /// Opens the comparison that a URL fragment refers to.
-pub fn open(fragment: &str) -> Result<ComparisonRun, SessionError> {
+pub async fn open(fragment: &str) -> Result<ComparisonRun, SessionError> {
     check_length(fragment)?;
     match path_of(fragment).split_once('/') {
         Some(("vs", rest)) => {
             let (id, query) = rest.split_once('?').unwrap_or((rest, ""));
-            open_item(id, query)
+            open_item(id, query).await
         }
         Some(("v", payload)) => {
             let text = codec::decode_comparison(payload)?;
             if let Some(links) = super::links_of(&text) {
-                return ComparisonRun::from_links(&links);
+                return ComparisonRun::from_links(&links).await;
             }
             let comparison = Comparison::parse(&text);
-            ComparisonRun::from_comparison(&comparison.map_err(SessionError::without_position)?, None)
+            ComparisonRun::from_comparison(&comparison.map_err(SessionError::without_position)?, None).await
         }
         Some(_) | None => Err(ErrorMessage::DamagedLink.error()),
     }
 }
 
-fn open_item(id: &str, query: &str) -> Result<ComparisonRun, SessionError> {
+async fn open_item(id: &str, query: &str) -> Result<ComparisonRun, SessionError> {
     let mut settings = Vec::new();
     let mut requested: Option<Time> = None;
     for (name, value) in query_pairs(query) {
@@ -89,7 +89,7 @@ fn open_item(id: &str, query: &str) -> Result<ComparisonRun, SessionError> {
     let cursor = comparison.cursor.unwrap_or(0);
     comparison.cursor = requested.or(comparison.cursor);
     let ComparisonItem { id, title, summary, .. } = *item;
-    ComparisonRun::from_comparison(&comparison, Some(Origin { id, title, summary, settings, cursor }))
+    ComparisonRun::from_comparison(&comparison, Some(Origin { id, title, summary, settings, cursor })).await
 }
 
 /// Returns whether a text is a comparison rather than a scenario.

@@ -1,9 +1,9 @@
 //! Display names for the systems in a comparison.
 
 use super::text::assignments;
-use crate::scenario::parameters::{ParameterInfo, ParameterType};
+use crate::scenario::parameters::ParameterInfo;
 use crate::words::args::list;
-use consistory_kernel::Choice;
+use consistory_kernel::{Choice, ParameterKind};
 use consistory_protocol_api::AnySpec;
 use consistory_scene::{Arg, Text, text};
 
@@ -79,7 +79,7 @@ fn setting(parameters: &[ParameterInfo], name: &str, value: &str) -> Text {
 
 fn choices(parameters: &[ParameterInfo], name: &str) -> &'static [Choice] {
     match parameters.iter().find(|parameter| parameter.name == name).map(|parameter| &parameter.kind) {
-        Some(ParameterType::Choice { choices }) => choices,
+        Some(ParameterKind::Choice(choices)) => choices,
         _ => &[],
     }
 }

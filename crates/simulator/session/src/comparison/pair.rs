@@ -13,7 +13,7 @@ use crate::scenario::parameters::{self, Overrides};
 use crate::scenario::{ClampedTimes, statement};
 use crate::what_if::Changes;
 use crate::{ErrorMessage, SessionError};
-use crate::{Source, open_run};
+use crate::{Source, open_run_in_slices};
 use consistory_kernel::Moment;
 use consistory_protocol_api::AnySetup;
 use consistory_scene::text;
@@ -66,13 +66,14 @@ impl ComparisonRun {
         Self { comparison, entries, origin: None, interruption: None, clamped: ClampedTimes::default(), is_pair: true }
     }
 
-    pub(super) fn from_links(links: &[&str]) -> Result<Self, SessionError> {
+    /// Opens two links as a pair.
+    pub async fn from_links(links: &[&str]) -> Result<Self, SessionError> {
         let [first, second] = links else { return Err(ErrorMessage::LinkCount.error()) };
-        let open = |link: &str| {
+        let open = async |link: &str| {
             let fragment = link.find("#/").map_or(link, |start| &link[start..]);
-            open_run(Source::Address(fragment), &Overrides::default()).map(|opened| opened.session)
+            open_run_in_slices(Source::Address(fragment), &Overrides::default()).await.map(|opened| opened.session)
         };
-        Ok(Self::of_runs([open(first)?, open(second)?]))
+        Ok(Self::of_runs([open(first).await?, open(second).await?]))
     }
 
     pub(super) fn pair_text(&self) -> String {

@@ -12,34 +12,31 @@ use crate::links::codec::{Codec, encode_comparison};
 use crate::links::payload::ViewState;
 use crate::scenario::CustomText;
 use crate::scenario::SettingNotice;
-use crate::scenario::rules::Rule;
-use crate::views::diff::Instant;
+use crate::scenario::slices::complete;
 use crate::views::halt::Halt;
-use crate::views::spacetime::{EventPoints, Selection};
-use consistory_checks::Object;
-use consistory_kernel::{Counters, Digest, ProcessId, StepId, Time};
+use consistory_kernel::{Digest, StepId, Time};
 use consistory_protocol_api::notation::duration_text;
-use consistory_scene::{Card, Check, ColourScheme, FeedLine, Metric, Scene, Text, TimelineView, text};
+use consistory_scene::{Check, FeedLine, Scene, Text, TimelineView, text};
 use std::cell::Ref;
 use std::rc::Rc;
 
 impl ComparisonRun {
     /// Opens the text of a comparison. Errors have positions in that text.
-    pub fn from_text(text: &str) -> Result<Self, SessionError> {
+    pub async fn from_text(text: &str) -> Result<Self, SessionError> {
         if let Some(links) = pair::links_of(text) {
-            return Self::from_links(&links);
+            return Self::from_links(&links).await;
         }
         let standard = standard_text(text);
         let draft = parse_draft(standard.text()).map_err(|error| standard.explain(error, &[]))?;
         let explain = |error| standard.explain(error, &start::specs(&draft).unwrap_or_default());
-        let (entries, _) = start::start_all(&draft, Time::MAX).map_err(explain)?;
+        let (entries, _) = start::start_all(&draft, Time::MAX).await.map_err(explain)?;
         let comparison = Comparison::from_draft(&draft);
         Ok(Self { comparison, entries, origin: None, interruption: None, clamped: draft.clamped, is_pair: false })
     }
 
     /// Opens a comparison whose text the user has not seen. Errors have no position.
-    pub(super) fn from_comparison(comparison: &Comparison, origin: Option<Origin>) -> Result<Self, SessionError> {
-        let run = Self::from_text(&comparison.print()).map_err(SessionError::without_position)?;
+    pub(super) async fn from_comparison(comparison: &Comparison, origin: Option<Origin>) -> Result<Self, SessionError> {
+        let run = Self::from_text(&comparison.print()).await.map_err(SessionError::without_position)?;
         Ok(Self { origin, ..run })
     }
 
@@ -79,7 +76,7 @@ impl ComparisonRun {
     /// skipped and removed, so that the text stays valid. Returns the definition that it replaces.
     fn replay(&mut self, mut comparison: Comparison) -> Result<Comparison, SessionError> {
         let text = comparison.print();
-        let started = parse_draft(&text).and_then(|draft| start::start_all(&draft, self.now()));
+        let started = parse_draft(&text).and_then(|draft| complete(start::start_all(&draft, self.now())));
         let (entries, inapplicable) = started.map_err(SessionError::without_position)?;
         for index in inapplicable.into_iter().rev() {
             comparison.script.remove(index);
@@ -167,7 +164,12 @@ impl Session for ComparisonRun {
 
     fn apply(&mut self, command: Command) -> Result<Topics, SessionError> {
         match command {
-            Command::Advance { .. } | Command::Play { .. } | Command::Seek { .. } => self.move_all(&command),
+            Command::Advance { .. } | Command::Seek { .. } => self.move_all(&command),
+            // Event by event, so that all runs are at the same time wherever the batch ends.
+            Command::Play { to, events } => (0..events).try_fold(Topics::NONE, |topics, _| {
+                let to = self.next_event().map_or(to, |next| next.min(to));
+                Ok(topics.and(self.move_all(&Command::Advance { to })?))
+            }),
             Command::SeekStep { step: StepId::NONE } => self.seek_all(self.comparison.until),
             Command::SeekStep { step } => self.seek_all(merge::time_of(step)),
             Command::Step(Direction::Forward) => match navigation::next_event(&self.entries) {
@@ -206,10 +208,6 @@ impl Session for ComparisonRun {
         digest.value()
     }
 
-    fn here(&self) -> Instant {
-        self.first().here()
-    }
-
     fn scene(&self) -> Rc<Scene> {
         self.first().scene()
     }
@@ -220,23 +218,6 @@ impl Session for ComparisonRun {
 
     fn timeline(&self) -> TimelineView {
         merge::timeline(&self.entries)
-    }
-
-    /// Returns no points: several runs do not form one space-time diagram.
-    fn spots(&self, _: StepId) -> EventPoints {
-        EventPoints { branch: 0, list: Vec::new() }
-    }
-
-    fn step_of(&self, _: Selection) -> Option<StepId> {
-        None
-    }
-
-    fn object(&self) -> Object {
-        self.first().object()
-    }
-
-    fn forms(&self) -> &'static [&'static str] {
-        self.first().forms()
     }
 
     fn story(&self) -> Walkthrough {
@@ -285,18 +266,6 @@ impl Session for ComparisonRun {
         self.concat_lists(|session| session.findings())
     }
 
-    fn seed(&self) -> u64 {
-        self.first().seed()
-    }
-
-    fn lost_writes(&self) -> Option<u64> {
-        self.first().lost_writes()
-    }
-
-    fn counters(&self) -> Counters {
-        self.first().counters()
-    }
-
     fn as_contest(&self) -> Option<&ComparisonRun> {
         Some(self)
     }
@@ -307,26 +276,6 @@ impl Session for ComparisonRun {
 
     fn halts(&self) -> Vec<Halt> {
         self.concat_lists(|session| session.halts())
-    }
-
-    fn figures(&self) -> Vec<Metric> {
-        Vec::new()
-    }
-
-    fn names(&self) -> consistory_protocol_api::Names {
-        consistory_protocol_api::Names::default()
-    }
-
-    fn card(&self, _: ProcessId) -> Option<Card> {
-        None
-    }
-
-    fn propagation_path(&self, _: ProcessId) -> Vec<(ProcessId, Time)> {
-        Vec::new()
-    }
-
-    fn aspects(&self) -> &'static [ColourScheme] {
-        &[]
     }
 
     fn setting_notices(&self) -> Vec<SettingNotice> {
@@ -341,9 +290,5 @@ impl Session for ComparisonRun {
             notices
         };
         self.entries().iter().flat_map(of_entry).chain(self.clamped.notices()).collect()
-    }
-
-    fn rules(&self) -> Vec<Rule> {
-        self.first().rules()
     }
 }

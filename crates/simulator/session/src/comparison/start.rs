@@ -7,7 +7,7 @@ use crate::api::{ComparedRun, Participant};
 use crate::live::LiveRun;
 use crate::registry;
 use crate::scenario::parse::{Setting, Statement};
-use crate::scenario::{at_token, edits, edits_of, order, parameters, rejected};
+use crate::scenario::{at_token, edits, edits_of, order, parameters, rejected, slices};
 use crate::{ErrorMessage, SessionError};
 use consistory_kernel::{Edit, MEMORY_MAX, Moment, Time};
 use consistory_protocol_api::{AnySetup, AnySpec, Names, Recording};
@@ -23,15 +23,17 @@ struct Started {
 
 /// Executes the script for every participant, and moves the cursors to the initial time. An action of the user at
 /// `time` may have made later steps inapplicable to every participant. Also returns the indices of those steps.
-pub(super) fn start_all(draft: &Draft<'_>, time: Time) -> Result<(Vec<ComparedRun>, Vec<usize>), SessionError> {
+pub(super) async fn start_all(draft: &Draft<'_>, time: Time) -> Result<(Vec<ComparedRun>, Vec<usize>), SessionError> {
     let specs = specs(draft)?;
     for (name, _) in &draft.settings {
         if !specs.iter().any(|spec| parameters::has_parameter(spec, name.text)) {
             return Err(name.error(ErrorMessage::UnknownSharedParameter.with("name", name.text)));
         }
     }
-    let started = draft.participants.iter().zip(specs).map(|(participant, spec)| start_one(spec, draft, participant));
-    let started = started.collect::<Result<Vec<_>, _>>()?;
+    let mut started = Vec::new();
+    for (participant, spec) in draft.participants.iter().zip(specs) {
+        started.push(start_one(spec, draft, participant).await?);
+    }
     let mut inapplicable = Vec::new();
     for (index, step) in draft.steps.iter().enumerate() {
         let mut reasons = started.iter().map(|one| one.skipped[index].as_ref());
@@ -63,7 +65,7 @@ pub(super) fn specs(draft: &Draft<'_>) -> Result<Vec<&'static AnySpec>, SessionE
 }
 
 /// Starts one participant and executes the script.
-fn start_one(
+async fn start_one(
     spec: &'static AnySpec,
     draft: &Draft<'_>,
     participant: &DraftParticipant<'_>,
@@ -81,12 +83,12 @@ fn start_one(
     let names = setup.names();
     let mut skipped = Vec::with_capacity(draft.steps.len());
     for step in &draft.steps {
-        timeline.seek(Moment::after(step.at));
+        slices::seek(&mut timeline, Moment::after(step.at)).await;
         // A step after a halt at a limit is not one that the participant lacks.
         let error = execute_step(&setup, step, &mut timeline).err().filter(|_| timeline.world().halted().is_none());
         skipped.push(error.map(|error| with_process_names(&error, names)));
     }
-    timeline.advance(draft.until);
+    slices::advance(&mut timeline, draft.until).await;
     timeline.seek(Moment::after(draft.cursor.unwrap_or(0)));
     let parameters = parameters::describe(&setup, timeline.world());
     let contestant = Participant::from_draft(participant);

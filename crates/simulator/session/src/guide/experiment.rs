@@ -4,6 +4,7 @@ use super::measure::{Check, Reading, Threshold};
 use super::trial::{Step, Topic, Trial, WORDS};
 use crate::SessionError;
 use crate::comparison::ComparisonRun;
+use crate::scenario::slices::complete;
 use consistory_kernel::MS;
 
 /// The number of seeds with which every selection is run. They are numbered from 1.
@@ -57,7 +58,7 @@ impl<'a> Experiment<'a> {
         let mut rows = Vec::new();
         for (row, trial) in self.trials.iter().enumerate() {
             // Only a run of the trial alone tells whose steps a candidate skips.
-            let alone = ComparisonRun::from_text(&Self::new(self.topic, vec![trial]).text(1, None))?;
+            let alone = complete(ComparisonRun::from_text(&Self::new(self.topic, vec![trial]).text(1, None)))?;
             let summaries = alone.entries().iter().enumerate().map(|(candidate, entry)| {
                 let reading = |run: &Vec<Vec<Reading>>| match entry.left_out {
                     0 => run[row][candidate],
@@ -72,7 +73,7 @@ impl<'a> Experiment<'a> {
 
     /// Returns the readings of one seed by trial, then by candidate.
     fn run_seed(&self, seed: u64) -> Result<Vec<Vec<Reading>>, SessionError> {
-        let run = ComparisonRun::from_text(&self.text(seed, None))?;
+        let run = complete(ComparisonRun::from_text(&self.text(seed, None)))?;
         let end = run.comparison().until;
         let row = |trial: &&Trial| {
             run.entries().iter().map(|entry| trial.check.read(&mut **entry.session.borrow_mut(), end)).collect()

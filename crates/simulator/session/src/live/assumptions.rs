@@ -7,12 +7,12 @@
 
 use super::panels;
 use super::run::LiveRun;
-use crate::scenario::parameters::{self, ParameterInfo, ParameterType};
+use crate::scenario::parameters::{self, ParameterInfo};
 use crate::views::bisect::first_step;
 use crate::views::feed;
 use crate::views::repeats::is_loss;
 use crate::words::args::{list, plain};
-use consistory_kernel::{AnyWorld, Fault, Latency, StepId};
+use consistory_kernel::{AnyWorld, Fault, Latency, ParameterKind, StepId};
 use consistory_protocol_api::notation::{duration_text, latency_text, percent_text};
 use consistory_protocol_api::{AnySetup, Recording};
 use consistory_scene::{Arg, Text, text};
@@ -143,14 +143,14 @@ fn first_safe_copy(safe: &AnySetup, candidates: &[&ParameterInfo]) -> Option<(us
 /// Tries to make a setup safe by giving one parameter an extreme value. Returns the first safe result.
 fn repaired(setup: &AnySetup, parameter: &ParameterInfo) -> Option<AnySetup> {
     let extremes = match parameter.kind {
-        ParameterType::Choice { choices } => choices.iter().map(|choice| choice.name.to_owned()).collect(),
-        ParameterType::Number { min, max } => vec![min.to_string(), max.to_string()],
-        ParameterType::Duration { min, max } | ParameterType::Range { min, max } => {
+        ParameterKind::Choice(choices) => choices.iter().map(|choice| choice.name.to_owned()).collect(),
+        ParameterKind::Number(min, max) => vec![min.to_string(), max.to_string()],
+        ParameterKind::Duration(min, max) | ParameterKind::Range(min, max) => {
             vec![duration_text(min), duration_text(max)]
         }
-        ParameterType::Ratio { max } => vec![percent_text(0), percent_text(max)],
+        ParameterKind::Ratio(max) => vec![percent_text(0), percent_text(max)],
         // Only a very fast network is tried, with a latency of one microsecond.
-        ParameterType::Latency => vec![latency_text(&Latency::Constant(1))],
+        ParameterKind::Latency => vec![latency_text(&Latency::Constant(1))],
     };
     extremes.iter().find_map(|value| safely_changed(setup, parameter.name, value))
 }

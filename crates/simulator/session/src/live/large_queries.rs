@@ -3,7 +3,7 @@
 
 use super::panel_cache::cursor;
 use super::run::LiveRun;
-use super::{commits, panels, walkthrough};
+use super::{commits, messages, panels, walkthrough};
 use crate::analysis::availability::PartitionAvailability;
 use crate::api::{Session, WalkthroughLine};
 use crate::links::address::{fits_query, query_text};
@@ -12,16 +12,20 @@ use crate::links::payload::{RunV2, ViewState};
 use crate::links::{attachment, payload};
 use crate::scenario::lists::ListInfo;
 use crate::scenario::parameters::ParameterInfo;
+use crate::scenario::rules::{self, Rule};
 use crate::scenario::{self, Caption, Narration, lists, parameters};
 use crate::trace;
 use crate::views::diff::{BranchDiff, Instant, NodeState};
 use crate::views::events::Event;
 use crate::views::history::{FaultEvent, OperationEvent};
-use crate::views::spacetime::Selection;
-use crate::views::{diff, events, history};
-use consistory_kernel::{BranchId, Moment};
-use consistory_protocol_api::{AnyInspector, Recording, scene_builder};
-use consistory_scene::{BarChart, Board, Curve, FeaturedPath, Inspection, LargeCluster, Matrix, sort};
+use crate::views::spacetime::{EventPoints, Selection};
+use crate::views::{diff, events, history, spacetime};
+use consistory_checks::Object;
+use consistory_kernel::{Behaviour, BranchId, Counters, MessageId, Moment, ProcessId, StepId, Time};
+use consistory_protocol_api::{AnyInspector, Names, Recording, scene_builder};
+use consistory_scene::{
+    BarChart, Board, Card, ColourScheme, Curve, FeaturedPath, Inspection, LargeCluster, Matrix, Metric, Text, sort,
+};
 
 impl LiveRun {
     /// Returns the steps of the walkthrough in time order. If the run has no narration, its steps are its edits and
@@ -177,6 +181,96 @@ impl LiveRun {
     /// Returns the transcript of the current branch, one fact per line.
     pub fn transcript(&self) -> String {
         scenario::transcript(&self.setup, &self.timeline)
+    }
+
+    /// Returns the labels of the messages in flight, or nothing if there are too many to read.
+    pub fn message_labels(&self) -> Vec<(MessageId, Text)> {
+        messages::labels(&self.timeline)
+    }
+
+    /// Returns the events of the current branch from step `from` on, as points of a space-time diagram.
+    pub fn spots(&self, from: StepId) -> EventPoints {
+        spacetime::spots(&self.timeline, from)
+    }
+
+    /// Returns the step that a selection refers to: the step itself, a message's send, or a process's last step.
+    pub fn step_of(&self, selection: Selection) -> Option<StepId> {
+        spacetime::step_of(&self.timeline, selection)
+    }
+
+    /// Returns an example of each client operation, in the scenario language.
+    pub fn forms(&self) -> &'static [&'static str] {
+        self.setup.spec.forms
+    }
+
+    /// Returns the type of the object that the clients share.
+    pub fn object(&self) -> Object {
+        self.setup.spec.object
+    }
+
+    /// Returns the cursor's position: its branch, and its moment on that branch.
+    pub fn here(&self) -> Instant {
+        diff::cursor(&self.timeline)
+    }
+
+    /// Returns an epoch under the protocol's name for it, such as "term 2" or "view 2".
+    pub fn epoch_text(&self, epoch: u64) -> Option<Text> {
+        Some(self.setup.spec.epoch?.of(epoch))
+    }
+
+    /// Returns whether the statements `byzantine` and `alter` apply.
+    pub fn has_byzantine_faults(&self) -> bool {
+        self.setup.spec.tolerates(consistory_kernel::Fault::Byzantine)
+    }
+
+    /// Returns the behaviour of a Byzantine node, or `None` for a correct one.
+    pub fn behaviour(&self, id: ProcessId) -> Option<Behaviour> {
+        self.timeline.world().behaviour(id)
+    }
+
+    /// Returns the protocol's own metrics at the cursor.
+    pub fn figures(&self) -> Vec<Metric> {
+        self.inspector().map(|inspector| inspector.figures(self.timeline.world())).unwrap_or_default()
+    }
+
+    /// Returns a node's card at the cursor, even in a large cluster, whose scene omits cards.
+    pub fn card(&self, id: ProcessId) -> Option<Card> {
+        (id.0 < self.setup.nodes).then(|| scene_builder::draw_card(self.setup.spec, self.timeline.world(), id))
+    }
+
+    /// Returns the hops by which information reached a node, each with its time, earliest first.
+    pub fn propagation_path(&self, id: ProcessId) -> Vec<(ProcessId, Time)> {
+        self.inspector().map(|inspector| inspector.thread(self.timeline.world(), id)).unwrap_or_default()
+    }
+
+    /// Returns the node attributes that the large-cluster view can display.
+    pub fn aspects(&self) -> &'static [ColourScheme] {
+        self.inspector().map_or(&[], |inspector| inspector.aspects)
+    }
+
+    /// Returns the protocol rules that can be disabled.
+    pub fn rules(&self) -> Vec<Rule> {
+        rules::rules(&self.setup, self.timeline.world())
+    }
+
+    /// Returns the number of acknowledged writes lost up to the cursor, or `None` if the protocol does not count them.
+    pub fn lost_writes(&self) -> Option<u64> {
+        self.setup.spec.lost_writes(self.timeline.world())
+    }
+
+    /// Returns the run's seed.
+    pub fn seed(&self) -> u64 {
+        self.setup.seed
+    }
+
+    /// Returns the run's counters at the cursor.
+    pub fn counters(&self) -> Counters {
+        self.timeline.world().counters()
+    }
+
+    /// Returns the names of a run's processes, including the nodes of a large cluster. A comparison has none.
+    pub fn names(&self) -> Names {
+        self.setup.names()
     }
 }
 

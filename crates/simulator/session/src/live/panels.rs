@@ -13,7 +13,7 @@ use consistory_protocol_api::scene_builder;
 use consistory_protocol_api::{AnyInspector, AnySpec, Property, Recording};
 use consistory_scene::{
     Arg, Band, BranchLine, Check, CheckState, ClientOperation, Expectation, FeedLine, Field, Inspection,
-    MarkKind as SceneMark, OperationState, Scene, Text, TimelineMark, TimelineView, Tone, text,
+    OperationState, Scene, Text, TimelineMark, TimelineView, Tone, text,
 };
 use std::collections::BTreeMap;
 
@@ -140,19 +140,10 @@ fn band(spec: &'static AnySpec, from: u64, epoch: u64) -> Band {
 
 fn mark(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord, more: u32) -> Option<TimelineMark> {
     let time = journal.step(note.step)?.time;
-    let kind = match note.mark? {
-        MarkKind::Leader => SceneMark::Leader,
-        MarkKind::Fault => SceneMark::Fault,
-        MarkKind::Network => SceneMark::Network,
-        MarkKind::Client => SceneMark::Client,
-        MarkKind::Finding => SceneMark::Finding,
-        MarkKind::Milestone => SceneMark::Milestone,
-        MarkKind::Commit => SceneMark::Commit,
-        MarkKind::Loss => SceneMark::Loss,
-    };
+    let kind = note.mark?;
     let label = match kind {
-        SceneMark::Finding => finding_label(spec, journal, note),
-        SceneMark::Client => {
+        MarkKind::Finding => finding_label(spec, journal, note),
+        MarkKind::Client => {
             let invoked = journal.operations().get(journal.operations_before(note.step).len());
             let invoked = invoked.filter(|event| event.step == note.step);
             match invoked.map(|event| &event.stage) {
@@ -160,11 +151,11 @@ fn mark(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord, more: u32)
                 Some(OperationStage::Ended(_)) | None => process_label(note.actor),
             }
         }
-        SceneMark::Network => Text::plain(""),
-        SceneMark::Loss => Text::key("kernel.loss"),
-        SceneMark::Leader | SceneMark::Fault | SceneMark::Milestone | SceneMark::Commit => process_label(note.actor),
+        MarkKind::Network => Text::plain(""),
+        MarkKind::Loss => Text::key("kernel.loss"),
+        MarkKind::Leader | MarkKind::Fault | MarkKind::Milestone | MarkKind::Commit => process_label(note.actor),
     };
-    let says = if kind == SceneMark::Client { label.clone() } else { feed::note_text(spec, journal, note) };
+    let says = if kind == MarkKind::Client { label.clone() } else { feed::note_text(spec, journal, note) };
     Some(TimelineMark { step: note.step, time, kind, label, says, more })
 }
 

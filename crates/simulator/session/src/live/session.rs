@@ -6,18 +6,13 @@ use super::{messages, panels, walkthrough};
 use crate::SessionError;
 use crate::api::{Command, Direction, EditCommand, Session, Topics, Walkthrough, WalkthroughLine};
 use crate::scenario;
-use crate::scenario::rules::{self, Rule};
 use crate::scenario::{SettingNotice, edits};
-use crate::views::diff::Instant;
+use crate::views::feed;
 use crate::views::halt::Halt;
-use crate::views::spacetime::{EventPoints, Selection};
-use crate::views::{diff, feed, spacetime};
-use consistory_checks::Object;
-use consistory_kernel::{BranchId, Counters, MS, MessageId, Moment, ProcessId, StepId, Time};
-use consistory_protocol_api::scene_builder;
-use consistory_protocol_api::{AnySetup, Names};
+use consistory_kernel::{BranchId, MS, Moment, ProcessId, StepId, Time};
+use consistory_protocol_api::AnySetup;
 use consistory_scene::diagram::Diagram;
-use consistory_scene::{Card, Check, ColourScheme, FeedLine, Message, Metric, Scene, Text, TimelineView};
+use consistory_scene::{Check, FeedLine, Message, Scene, Text, TimelineView};
 use std::rc::Rc;
 
 /// The timeline topic is notified each time the run grows by this much, in microseconds.
@@ -146,10 +141,6 @@ impl Session for LiveRun {
         self.timeline.world().digest()
     }
 
-    fn here(&self) -> Instant {
-        diff::cursor(&self.timeline)
-    }
-
     fn scene(&self) -> Rc<Scene> {
         let key = (self.timeline.current(), self.timeline.world().steps());
         self.scene_cache.get(key, || Rc::new(panels::scene(&self.timeline)))
@@ -157,10 +148,6 @@ impl Session for LiveRun {
 
     fn diagram(&self, selected: Option<ProcessId>) -> Option<Rc<Diagram>> {
         self.scene().crowd.is_none().then(|| self.cached_diagram(selected))?
-    }
-
-    fn message_labels(&self) -> Vec<(MessageId, Text)> {
-        messages::labels(&self.timeline)
     }
 
     fn messages(&self, with_ended: bool) -> Vec<Message> {
@@ -196,22 +183,6 @@ impl Session for LiveRun {
             }
         }
         view
-    }
-
-    fn spots(&self, from: StepId) -> EventPoints {
-        spacetime::spots(&self.timeline, from)
-    }
-
-    fn step_of(&self, selection: Selection) -> Option<StepId> {
-        spacetime::step_of(&self.timeline, selection)
-    }
-
-    fn object(&self) -> Object {
-        self.setup.spec.object
-    }
-
-    fn forms(&self) -> &'static [&'static str] {
-        self.setup.spec.forms
     }
 
     fn story(&self) -> Walkthrough {
@@ -285,30 +256,6 @@ impl Session for LiveRun {
         panels::finding(&self.timeline, super::diagram::main_violation(&self.timeline)?)
     }
 
-    fn seed(&self) -> u64 {
-        self.setup.seed
-    }
-
-    fn epoch_text(&self, epoch: u64) -> Option<Text> {
-        Some(self.setup.spec.epoch?.of(epoch))
-    }
-
-    fn has_byzantine_faults(&self) -> bool {
-        self.setup.spec.tolerates(consistory_kernel::Fault::Byzantine)
-    }
-
-    fn behaviour(&self, id: ProcessId) -> Option<consistory_kernel::Behaviour> {
-        self.timeline.world().behaviour(id)
-    }
-
-    fn lost_writes(&self) -> Option<u64> {
-        self.setup.spec.lost_writes(self.timeline.world())
-    }
-
-    fn counters(&self) -> Counters {
-        self.timeline.world().counters()
-    }
-
     fn as_run(&self) -> Option<&Self> {
         Some(self)
     }
@@ -323,26 +270,6 @@ impl Session for LiveRun {
 
     fn halts(&self) -> Vec<Halt> {
         self.timeline.world().halted().and_then(|_| Halt::of(&self.timeline)).into_iter().collect()
-    }
-
-    fn figures(&self) -> Vec<Metric> {
-        self.inspector().map(|inspector| inspector.figures(self.timeline.world())).unwrap_or_default()
-    }
-
-    fn card(&self, id: ProcessId) -> Option<Card> {
-        (id.0 < self.setup.nodes).then(|| scene_builder::draw_card(self.setup.spec, self.timeline.world(), id))
-    }
-
-    fn names(&self) -> Names {
-        self.setup.names()
-    }
-
-    fn propagation_path(&self, id: ProcessId) -> Vec<(ProcessId, Time)> {
-        self.inspector().map(|inspector| inspector.thread(self.timeline.world(), id)).unwrap_or_default()
-    }
-
-    fn aspects(&self) -> &'static [ColourScheme] {
-        self.inspector().map_or(&[], |inspector| inspector.aspects)
     }
 
     fn setting_notices(&self) -> Vec<SettingNotice> {
@@ -362,9 +289,5 @@ impl Session for LiveRun {
         // Also report any times in the scenario or the URL that were clamped to the maximum length of a run.
         notices.extend(self.origin.clamped.notices());
         notices
-    }
-
-    fn rules(&self) -> Vec<Rule> {
-        rules::rules(&self.setup, self.timeline.world())
     }
 }

@@ -101,23 +101,17 @@ impl Narrator {
         (self.past.start.world.steps().0..=reach).contains(&cursor)
     }
 
-    /// Returns the number of events that it has yet to narrate before the cursor.
-    pub fn events_behind(&self, run: &LiveRun) -> u32 {
+    /// Returns whether it has yet to narrate events before the cursor.
+    pub fn is_behind(&self, run: &LiveRun) -> bool {
         let has_more = self.past.player.next_time().is_some() || self.past.player.has_edits();
-        if has_more { run.timeline().world().steps().0.saturating_sub(self.past.world().steps().0) } else { 0 }
+        has_more && self.past.world().steps() < run.timeline().world().steps()
     }
 
-    /// Narrates at most this many events, wherever the cursor is.
-    pub fn advance(&mut self, events: u32) {
-        let end = self.past.world().steps().0.saturating_add(events);
-        while self.past.world().steps().0 < end && self.play() {}
-    }
-
-    /// Narrates up to the cursor, and then executes at most `events` more events. Returns `true` if the narrator has
-    /// looked far enough ahead, and `false` if this method should be called again.
+    /// Narrates at most `events` more events. Returns `true` if the narrator has looked far enough beyond the cursor, and
+    /// `false` if this method should be called again.
     pub fn look_ahead(&mut self, run: &LiveRun, events: u32) -> bool {
         let cursor = run.timeline().world();
-        let end = self.past.world().steps().max(cursor.steps()).0.saturating_add(events);
+        let end = self.past.world().steps().0.saturating_add(events);
         while self.ending(run).is_none() && !self.is_far_ahead_of(cursor.steps()) {
             if self.past.world().steps().0 >= end {
                 return false;

@@ -87,6 +87,12 @@ impl Present {
         self.0.requests.iter().find(|request| request.end.is_none()).map(|request| request.client)
     }
 
+    /// Returns whether any client waits at a run's cursor, without executing anything.
+    pub fn has_wait(run: &LiveRun) -> bool {
+        let world = run.timeline().world();
+        world.process_ids().any(|id| world.client(id).is_some_and(|client| client.pending.is_some()))
+    }
+
     /// Returns what the figure shows of that [wait](Self::wait). `run` must not have changed since this state was taken.
     pub fn annotations(&self, run: &LiveRun) -> Option<Annotations> {
         let oldest = self.0.requests.iter().find(|request| request.end.is_none())?;

@@ -9,8 +9,8 @@
 
 use crate::node_view::event::{Event, Input, Observer};
 use crate::{LiveRun, Session};
-use consistory_kernel::{AnyWorld, BranchId, Flight, MS, Map, ProcessId, ProcessStatus, StepId, Time};
-use consistory_scene::{MarkKind, Text, TimelineMark, TimelineView};
+use consistory_kernel::{AnyWorld, BranchId, Flight, MS, Map, MarkKind, ProcessId, ProcessStatus, StepId, Time};
+use consistory_scene::{Text, TimelineMark, TimelineView};
 
 /// Limits the size of a history. It keeps at most `WINDOW` events after the cursor, and `2 * WINDOW` events before the
 /// cursor. Older events are dropped, `WINDOW` at a time.

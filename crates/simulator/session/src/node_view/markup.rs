@@ -6,8 +6,8 @@
 use crate::node_view::state::{StateEntry, quorum_text};
 use crate::node_view::view::{LastMessage, NodeView, Peer};
 use crate::words::args::plain;
-use consistory_kernel::Time;
-use consistory_scene::{Arg, Cell, Emphasis, Status, Strip, StripKind, Text, TimerArc, Tone, text};
+use consistory_kernel::{ProcessStatus, Time};
+use consistory_scene::{Arg, Cell, Emphasis, Strip, StripKind, Text, TimerArc, Tone, text};
 use maud::{Markup, html};
 
 /// The least width of a peer's column, in CSS pixels before any scaling of the figure.
@@ -35,10 +35,10 @@ impl NodeView {
     fn own_card(&self, translate: Translate<'_>) -> Markup {
         let card = &self.card;
         let border = match (card.status, card.emphasis) {
-            (Status::Crashed | Status::Paused | Status::Absent, _) => "node-own-stopped",
-            (Status::Up, Emphasis::Plain) => "",
-            (Status::Up, Emphasis::Tentative) => "node-own-tentative",
-            (Status::Up, Emphasis::Strong) => "node-own-strong",
+            (ProcessStatus::Crashed | ProcessStatus::Paused | ProcessStatus::Absent, _) => "node-own-stopped",
+            (ProcessStatus::Up, Emphasis::Plain) => "",
+            (ProcessStatus::Up, Emphasis::Tentative) => "node-own-tentative",
+            (ProcessStatus::Up, Emphasis::Strong) => "node-own-strong",
         };
         // The facts are short texts that follow the node's name in the heading, such as "Follower" and "term 1".
         let mut facts = vec![card.shown_role(), card.badge.clone()];

@@ -3,7 +3,7 @@
 use crate::scenario::{lists, rules};
 use crate::words::args::plain;
 use crate::{ErrorMessage, SessionError};
-use consistory_kernel::{AnyWorld, Choice, Edit, MS, PPM, ParameterKind, Ppm, Setting, Time};
+use consistory_kernel::{AnyWorld, Edit, MS, PPM, ParameterKind, Setting, Time};
 use consistory_protocol_api::notation::{
     NEVER, duration_text, latency_text, parse_latency, parse_ratio, percent_text, setting_text,
 };
@@ -23,7 +23,7 @@ pub struct ParameterInfo {
     /// The value that the run started with.
     pub at_start: String,
     /// The type and range of its values.
-    pub kind: ParameterType,
+    pub kind: ParameterKind,
     /// Whether it can change during the run. Otherwise a change starts a new run.
     pub live: bool,
 }
@@ -31,7 +31,7 @@ pub struct ParameterInfo {
 impl ParameterInfo {
     /// Returns its display name with its value, for use in a sentence.
     pub fn setting(&self) -> Text {
-        let choices = if let ParameterType::Choice { choices } = self.kind { choices } else { &[] };
+        let choices = if let ParameterKind::Choice(choices) = self.kind { choices } else { &[] };
         let choice = choices.iter().find(|choice| choice.name == self.value);
         let value = choice.map_or_else(
             || Arg::Plain(self.value.trim_start_matches("const:").trim_start_matches("uniform:").to_owned()),
@@ -39,44 +39,6 @@ impl ParameterInfo {
         );
         text!("list.setting", name = self.label.clone(), value)
     }
-}
-
-/// The type of a parameter's values, with their range.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ParameterType {
-    /// One of several named choices.
-    Choice {
-        /// The choices.
-        choices: &'static [Choice],
-    },
-    /// An integer in a range.
-    Number {
-        /// The minimum.
-        min: u32,
-        /// The maximum.
-        max: u32,
-    },
-    /// A probability, as parts per million.
-    Ratio {
-        /// The maximum.
-        max: Ppm,
-    },
-    /// A duration in microseconds.
-    Duration {
-        /// The minimum.
-        min: Time,
-        /// The maximum.
-        max: Time,
-    },
-    /// A range of durations in microseconds.
-    Range {
-        /// The minimum.
-        min: Time,
-        /// The maximum.
-        max: Time,
-    },
-    /// A latency distribution.
-    Latency,
 }
 
 /// Changes applied to a run before it starts.
@@ -270,24 +232,24 @@ pub fn describe(setup: &AnySetup, world: &AnyWorld) -> Vec<ParameterInfo> {
     let live = |name, label, now, kind| info(name, label, kind, Some(now));
     let network = world.network();
     let mut infos = vec![
-        live("latency", "parameter.latency", latency_text(&network.latency), ParameterType::Latency),
-        live("loss", "parameter.loss", percent_text(network.loss), ParameterType::Ratio { max: PPM }),
-        live("duplicate", "parameter.duplicate", percent_text(network.duplicate), ParameterType::Ratio { max: PPM }),
-        live("reorder", "parameter.reorder", percent_text(network.reorder), ParameterType::Ratio { max: PPM }),
+        live("latency", "parameter.latency", latency_text(&network.latency), ParameterKind::Latency),
+        live("loss", "parameter.loss", percent_text(network.loss), ParameterKind::Ratio(PPM)),
+        live("duplicate", "parameter.duplicate", percent_text(network.duplicate), ParameterKind::Ratio(PPM)),
+        live("reorder", "parameter.reorder", percent_text(network.reorder), ParameterKind::Ratio(PPM)),
     ];
     infos.extend(setup.spec.parameters().iter().map(|parameter| {
         let now = parameter.live.then(|| value_text(parameter.kind, &parameter.get(&world.any_config())));
-        info(parameter.name, parameter.label, parameter_type(parameter.kind), now)
+        info(parameter.name, parameter.label, parameter.kind, now)
     }));
-    let nodes = ParameterType::Number { min: 1, max: u32::from(setup.spec.nodes_max - setup.spec.control_nodes) };
+    let nodes = ParameterKind::Number(1, u32::from(setup.spec.nodes_max - setup.spec.control_nodes));
     let (size, size_label) = size_name(setup.spec);
-    let clients = ParameterType::Number { min: 0, max: u32::from(clients_max(setup.spec)) };
-    let timeout_type = parameter_type(CLIENT_TIMEOUT);
+    let clients = ParameterKind::Number(0, u32::from(clients_max(setup.spec)));
+    let timeout_type = CLIENT_TIMEOUT;
     infos.extend([
         fixed(size, size_label, nodes),
         fixed("clients", "parameter.clients", clients),
-        fixed("seed", "parameter.seed", ParameterType::Number { min: 0, max: u32::MAX }),
-        fixed("client_retry", "parameter.client_retry", timeout_type.clone()),
+        fixed("seed", "parameter.seed", ParameterKind::Number(0, u32::MAX)),
+        fixed("client_retry", "parameter.client_retry", timeout_type),
         fixed("client_give_up", "parameter.client_give_up", timeout_type),
     ]);
     for (name, _) in lists::describe(setup).iter().filter_map(lists::ListInfo::determined) {
@@ -295,17 +257,6 @@ pub fn describe(setup: &AnySetup, world: &AnyWorld) -> Vec<ParameterInfo> {
     }
     infos.retain(|info| setup.spec.has_clients() || !info.name.starts_with("client"));
     infos
-}
-
-fn parameter_type(kind: ParameterKind) -> ParameterType {
-    match kind {
-        ParameterKind::Number(min, max) => ParameterType::Number { min, max },
-        ParameterKind::Duration(min, max) => ParameterType::Duration { min, max },
-        ParameterKind::Range(min, max) => ParameterType::Range { min, max },
-        ParameterKind::Ratio(max) => ParameterType::Ratio { max },
-        ParameterKind::Choice(choices) => ParameterType::Choice { choices },
-        ParameterKind::Latency => ParameterType::Latency,
-    }
 }
 
 /// Formats the value of one of the protocol's own parameters in the scenario language.

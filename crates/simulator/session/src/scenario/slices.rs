@@ -9,8 +9,8 @@ use std::future::poll_fn;
 use std::pin::{Pin, pin};
 use std::task::{Context, Poll, Waker};
 
-/// The number of events in a slice.
-const SLICE_EVENTS: u32 = 256;
+/// The number of events in a slice. An event of a program or of a large SQL statement can take a millisecond.
+const SLICE_EVENTS: u32 = 16;
 
 /// Executes the next slice of a simulation. Returns the result after the last one.
 pub fn next_slice<T>(simulation: Pin<&mut (impl Future<Output = T> + ?Sized)>) -> Option<T> {
@@ -31,7 +31,7 @@ pub fn complete<T>(simulation: impl Future<Output = T>) -> T {
 }
 
 /// Ends the current slice.
-pub(crate) async fn checkpoint() {
+pub async fn checkpoint() {
     let mut has_paused = false;
     let pause_once = |context: &mut Context<'_>| {
         // `next_slice` ignores the waker, but an ordinary executor would not poll again without this call.

@@ -6,10 +6,10 @@ use crate::registry;
 use crate::views::history::{OperationEvent, Stage};
 use crate::views::{feed, history, metrics};
 use consistory_checks::Object;
-use consistory_kernel::{AnyWorld, BranchId, Counters, Moment, ProcessId, Segment, StepId, Time};
+use consistory_kernel::{AnyWorld, BranchId, Counters, Moment, ProcessId, ProcessStatus, Segment, StepId, Time};
 use consistory_protocol_api::scene_builder;
 use consistory_protocol_api::{AnySpec, Recording};
-use consistory_scene::{Card, Cell, FeedLine, Field, Status, Strip, StripKind, Text};
+use consistory_scene::{Card, Cell, FeedLine, Field, Strip, StripKind, Text};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A position on a branch.
@@ -27,7 +27,7 @@ pub struct NodeState {
     /// The node.
     pub id: ProcessId,
     /// Whether it is up, paused, crashed or absent.
-    pub status: Status,
+    pub status: ProcessStatus,
     /// Its role, unless it is down.
     pub role: Option<Text>,
     /// Its badge, for example "term 2", unless it is down.
@@ -42,7 +42,7 @@ impl NodeState {
     fn new(card: Card, inspector_fields: Vec<Field>) -> Self {
         let Card { id, status, role, badge, strip, fields, .. } = card;
         // The role and badge of a crashed node's card only repeat its status.
-        let unless_down = |text: Text| (status != Status::Crashed).then_some(text);
+        let unless_down = |text: Text| (status != ProcessStatus::Crashed).then_some(text);
         let log = strip.filter(|strip| strip.holds == StripKind::Log).unwrap_or_default();
         let fields = inspector_fields.into_iter().chain(fields).collect();
         Self { id, status, role: unless_down(role), badge: unless_down(badge), log, fields }
@@ -71,7 +71,7 @@ pub struct NodeDiff {
     /// The node.
     pub id: ProcessId,
     /// Its status, if that differs.
-    pub status: Option<Change<Status>>,
+    pub status: Option<Change<ProcessStatus>>,
     /// Its role, if that differs.
     pub role: Option<Change<Text>>,
     /// Its badge, if that differs.

@@ -7,7 +7,7 @@ use super::changes::{self, Changes, Effect, rule_value};
 use crate::api::Session;
 use crate::live::LiveRun;
 use crate::registry;
-use crate::scenario::parameters::{ParameterInfo, ParameterType};
+use crate::scenario::parameters::ParameterInfo;
 use crate::scenario::parse::{Action, Statement, parse};
 use crate::words::args::plain;
 use consistory_kernel::{Choice, MS, PPM, ParameterKind, Time};
@@ -124,11 +124,11 @@ impl Control {
             }
         }
         let (kind, values) = match parameter.kind {
-            ParameterType::Choice { choices } if choices == SWITCH => {
+            ParameterKind::Choice(choices) if choices == SWITCH => {
                 (ControlKind::Switch, choice_values(choices, &offered))
             }
-            ParameterType::Choice { choices } => (ControlKind::Choice, choice_values(choices, &offered)),
-            _ => (ControlKind::Scale, scale_values(&parameter.kind, offered)),
+            ParameterKind::Choice(choices) => (ControlKind::Choice, choice_values(choices, &offered)),
+            _ => (ControlKind::Scale, scale_values(parameter.kind, offered)),
         };
         let is_assigned = is_assigned_by_an_edit(run, name, &parameter.value);
         let is_rule = rules(run).any(|rule| rule.name == name);
@@ -188,7 +188,7 @@ fn rules(run: &LiveRun) -> impl Iterator<Item = ParameterInfo> {
         label: text!("replay.rule", mutant = plain(rule.id)),
         value: rule_value(rule.now).to_owned(),
         at_start: rule_value(rule.at_start).to_owned(),
-        kind: ParameterType::Choice { choices: SWITCH },
+        kind: ParameterKind::Choice(SWITCH),
         live: true,
     })
 }
@@ -200,11 +200,11 @@ fn choice_values(choices: &[Choice], offered: &[String]) -> Vec<ControlValue> {
 }
 
 /// Sorts the offered quantities or ranges in ascending order, and labels them. Durations are labelled in milliseconds.
-fn scale_values(kind: &ParameterType, mut offered: Vec<String>) -> Vec<ControlValue> {
-    let is_time = !matches!(kind, ParameterType::Number { .. } | ParameterType::Ratio { .. });
+fn scale_values(kind: ParameterKind, mut offered: Vec<String>) -> Vec<ControlValue> {
+    let is_time = !matches!(kind, ParameterKind::Number(..) | ParameterKind::Ratio(_));
     let magnitude = |text: &str| match kind {
-        ParameterType::Number { .. } => text.parse().ok(),
-        ParameterType::Ratio { .. } => parse_ratio(text).map(u64::from),
+        ParameterKind::Number(..) => text.parse().ok(),
+        ParameterKind::Ratio(_) => parse_ratio(text).map(u64::from),
         // A constant latency is written as in `const:10ms`.
         _ => parse_duration(text.trim_start_matches("const:")),
     };
@@ -237,8 +237,8 @@ pub fn suggested_values(parameter: &ParameterInfo) -> Vec<String> {
     };
     let start = parameter.at_start.as_str();
     let mut values: Vec<String> = match parameter.kind {
-        ParameterType::Choice { choices } => choices.iter().map(|choice| choice.name.to_owned()).collect(),
-        ParameterType::Number { min, max } => {
+        ParameterKind::Choice(choices) => choices.iter().map(|choice| choice.name.to_owned()).collect(),
+        ParameterKind::Number(min, max) => {
             let start = start.parse().unwrap_or(min);
             let counts_processes = ["nodes", "servers", "clients"].contains(&parameter.name);
             let numbers = if counts_processes {
@@ -252,7 +252,7 @@ pub fn suggested_values(parameter: &ParameterInfo) -> Vec<String> {
             };
             numbers.map(|number| number.clamp(min, max).to_string()).into()
         }
-        ParameterType::Ratio { max } => {
+        ParameterKind::Ratio(max) => {
             // Offer low percentages if the run started with a low percentage, and high percentages otherwise.
             let is_low = parse_ratio(start).is_some_and(|start| start <= PPM / 5);
             let values = if is_low { [0, 5, 10, 20] } else { [30, 50, 70, 90] };
@@ -260,13 +260,13 @@ pub fn suggested_values(parameter: &ParameterInfo) -> Vec<String> {
             let percent_max = max / (PPM / 100);
             values.map(|percent: u32| format!("{}%", percent.min(percent_max))).into()
         }
-        ParameterType::Duration { min, max } => scaled(start, min, max).into(),
-        ParameterType::Range { min, max } => {
+        ParameterKind::Duration(min, max) => scaled(start, min, max).into(),
+        ParameterKind::Range(min, max) => {
             let (low, high) = start.split_once("..").unwrap_or((start, start));
             let ends = scaled(low, min, max).into_iter().zip(scaled(high, min, max));
             ends.map(|(low, high)| format!("{low}..{high}")).collect()
         }
-        ParameterType::Latency => [5, 10, 20, 40].map(|low| format!("{low}ms..{}ms", 2 * low)).into(),
+        ParameterKind::Latency => [5, 10, 20, 40].map(|low| format!("{low}ms..{}ms", 2 * low)).into(),
     };
     values.dedup();
     values

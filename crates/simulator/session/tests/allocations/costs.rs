@@ -1,9 +1,9 @@
 //! The cost of the queries that the page repeats during playback. The tests count allocations, which are the same on
 //! every machine.
 
-use consistory_kernel::{MS, ProcessId};
+use consistory_kernel::{MS, MarkKind, ProcessId};
+use consistory_scene::Text;
 use consistory_scene::figure::{Figure, Step, Viewport};
-use consistory_scene::{MarkKind, Text};
 use consistory_session::scenario::TIME_MAX;
 use consistory_session::{Command, EditCommand, Session, open_scenario};
 use consistory_testing::sampled_scenarios;

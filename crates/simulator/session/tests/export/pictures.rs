@@ -190,7 +190,7 @@ fn the_cluster_view_shows_faults() {
 fn a_scene_without_a_diagram_shows_its_key_ring_and_queues() {
     let mut scene = (*start().scene()).clone();
     let topology = |scene: &Scene| {
-        let picture = stage_of(scene, scene.built_at, Language::English);
+        let picture = stage_of(scene, start().now(), Language::English);
         let (_, layer) = picture.split_once("class=\"topology\"").expect("a topology");
         layer.split_once("class=\"card").expect("a card").0.to_owned()
     };
@@ -201,7 +201,7 @@ fn a_scene_without_a_diagram_shows_its_key_ring_and_queues() {
     for part in [">apple</text>", "stroke-opacity"] {
         assert_eq!(occurrences(&topology(&scene), part), 1, "{part}");
     }
-    assert_eq!(occurrences(&stage_of(&scene, scene.built_at, Language::English), ">80ms</text>"), 1);
+    assert_eq!(occurrences(&stage_of(&scene, start().now(), Language::English), ">80ms</text>"), 1);
 }
 
 #[test]

@@ -3,13 +3,13 @@
 use consistory_kernel::{Edit, ProcessId};
 use consistory_session::scenario::slices::next_slice;
 use consistory_session::{
-    Command, Opened, SessionError, Source, ViewState, codec, open, open_gallery, open_in_slices, open_saved_in_slices,
+    Command, Opened, SessionError, Source, ViewState, codec, open, open_gallery, open_in_slices, open_saved,
 };
 use std::pin::pin;
 
 const ADDRESS: &str = "#/p/raft/start?t=10s";
 /// The most events that a slice may have on average.
-const SLICE_EVENTS_MAX: u32 = 300;
+const SLICE_EVENTS_MAX: u32 = 20;
 
 #[track_caller]
 fn check(opening: impl Future<Output = Result<Opened, SessionError>>, digest: u64) {
@@ -33,5 +33,14 @@ fn an_address_a_link_a_text_and_a_saved_run_open_in_slices() {
     assert!(link.starts_with("#/s/"), "{link}");
     check(open_in_slices(Source::Address(&link)), run.digest());
     check(open_in_slices(Source::Text(&run.scenario_text())), run.digest());
-    check(open_saved_in_slices(&run.save(ViewState::default(), codec()).expect("a small run")), run.digest());
+    check(open_saved(&run.save(ViewState::default(), codec()).expect("a small run")), run.digest());
+}
+
+#[test]
+fn a_comparison_and_a_pair_open_in_slices() {
+    let link = open(ADDRESS).expect("a gallery scenario").session.link(ViewState::default(), codec());
+    for text in ["versus raft, multi-paxos\nrun 10s\ncursor 10s".to_owned(), format!("versus links\n{link}\n{link}")] {
+        let digest = consistory_session::open_text(&text).expect("a comparison").session.digest();
+        check(open_in_slices(Source::Text(&text)), digest);
+    }
 }

@@ -7,6 +7,7 @@ use consistory_kernel::{Edit, MS, Time};
 use consistory_scene::Text;
 use consistory_session::comparison::{self, indistinguishable_pairs};
 use consistory_session::node_view::Distinction;
+use consistory_session::scenario::slices::complete;
 use consistory_session::words::Language;
 use consistory_session::{Command, LiveRun, Session, ViewState, codec};
 
@@ -22,7 +23,7 @@ fn distinction(runs: [&LiveRun; 2], node: &str) -> Option<String> {
 /// Opens one of the built-in pairs, and moves to the given time. Returns the viewer's [`distinction`] of the two runs,
 /// and the transcript of each run.
 fn compare_pair_at(id: &str, milliseconds: Time) -> (Option<String>, [String; 2]) {
-    let pair = comparison::open(&format!("#/vs/{id}?t={milliseconds}ms")).expect("the pair opens");
+    let pair = complete(comparison::open(&format!("#/vs/{id}?t={milliseconds}ms"))).expect("the pair opens");
     let sessions = [0, 1].map(|index| pair.entries()[index].session.borrow());
     let runs = sessions.each_ref().map(|session| session.as_run().expect("a run"));
     (distinction(runs, pair.viewer().expect("it has a viewer")), runs.map(consistory_session::LiveRun::transcript))
@@ -67,13 +68,13 @@ fn a_blocked_participant_cannot_tell_a_coming_abort_from_a_coming_commit() {
 fn a_pair_keeps_its_address_and_walkthrough_until_it_is_edited() {
     for item in indistinguishable_pairs() {
         let address = format!("#/vs/{}?t=100ms", item.id);
-        let mut pair = comparison::open(&address).expect("the pair opens");
+        let mut pair = complete(comparison::open(&address)).expect("the pair opens");
         assert_eq!(pair.link(ViewState::default(), codec()), address);
         // `step_count` is the number of captions in the walkthrough. Each built-in pair has three.
         assert_eq!(pair.step_count(), 3);
         assert_eq!([pair.protocol()], item.protocols);
         pair.apply(Command::Edit(Edit::Pause(consistory_kernel::ProcessId(1)).into())).expect("it is running");
-        let reopened = comparison::open(&pair.link(ViewState::default(), codec())).expect("the link opens");
+        let reopened = complete(comparison::open(&pair.link(ViewState::default(), codec()))).expect("the link opens");
         assert_eq!(reopened.digest(), pair.digest());
         assert_eq!(pair.step_count(), 0);
         // The two runs still have different names.

@@ -1,13 +1,13 @@
 //! Generates `docs/protocols.md` from the registry and each protocol's optional `syntax.md`, and checks that it is
 //! current. `UPDATE_EXPECT=1` rewrites it.
 
-use consistory_kernel::Journal;
+use consistory_kernel::{Journal, ParameterKind};
 use consistory_protocol_api::AnySpec;
 use consistory_protocol_api::notation::{duration_text, percent_text};
 use consistory_protocols::SPECS;
 use consistory_scene::Text;
 use consistory_session::scenario::{lists, parameters};
-use consistory_session::{ListInfo, ParameterInfo, ParameterType};
+use consistory_session::{ListInfo, ParameterInfo};
 use consistory_testing::english;
 use std::path::{Path, PathBuf};
 
@@ -29,14 +29,14 @@ fn root() -> PathBuf {
 
 fn values(info: &ParameterInfo) -> String {
     match &info.kind {
-        ParameterType::Choice { choices } => {
+        ParameterKind::Choice(choices) => {
             choices.iter().map(|choice| format!("`{}`", choice.name)).collect::<Vec<_>>().join(", ")
         }
-        ParameterType::Number { min, max } => format!("{min}–{max}"),
-        ParameterType::Ratio { max } => format!("0%–{}", percent_text(*max)),
-        ParameterType::Duration { min, max } => format!("{}–{}", duration_text(*min), duration_text(*max)),
-        ParameterType::Range { min, max } => format!("range within {}..{}", duration_text(*min), duration_text(*max)),
-        ParameterType::Latency => "distribution".to_owned(),
+        ParameterKind::Number(min, max) => format!("{min}–{max}"),
+        ParameterKind::Ratio(max) => format!("0%–{}", percent_text(*max)),
+        ParameterKind::Duration(min, max) => format!("{}–{}", duration_text(*min), duration_text(*max)),
+        ParameterKind::Range(min, max) => format!("range within {}..{}", duration_text(*min), duration_text(*max)),
+        ParameterKind::Latency => "distribution".to_owned(),
     }
 }
 
@@ -76,7 +76,7 @@ fn section(spec: &'static AnySpec) -> String {
     let infos = parameters::describe(&setup, &world);
     let size = infos.iter().find(|info| matches!(info.name, "nodes" | "servers")).expect("a cluster has a size");
     let size = match size.kind {
-        ParameterType::Number { max: 1, .. } => "one server".to_owned(),
+        ParameterKind::Number(_, 1) => "one server".to_owned(),
         _ => format!("{} `{}` (default {})", values(size), size.name, size.value),
     };
     let own = infos.iter().filter(|info| spec.parameters().iter().any(|parameter| parameter.name == info.name));

@@ -36,7 +36,7 @@ fn check_copies(run: &LiveRun, check: impl Fn(&LiveRun)) {
     check(run);
     check(&open_address(&link(run)).session);
     let saved = run.save(ViewState::default(), codec()).expect("it is small");
-    check(open_saved(&saved).expect("it opens").session.as_run_mut().expect("a run"));
+    check(complete(open_saved(&saved)).expect("it opens").session.as_run_mut().expect("a run"));
 }
 
 /// Checks that each caption is the only step at its time, that exports have it once, and that other steps follow.
@@ -122,7 +122,7 @@ fn captions_outlast_every_change_that_their_author_makes() {
         check_captions(&run, &captions);
 
         let saved = run.save(ViewState::default(), codec()).expect("it is small");
-        let mut reloaded = open_saved(&saved).expect("it opens").session;
+        let mut reloaded = complete(open_saved(&saved)).expect("it opens").session;
         let run = reloaded.as_run_mut().expect("a run");
         run.apply(Command::Seek { to: 40 * MS }).expect("it seeks");
         act(run, "crash n3");
@@ -134,7 +134,7 @@ fn captions_outlast_every_change_that_their_author_makes() {
 
 #[test]
 fn a_run_keeps_the_id_under_which_unsaved_captions_are_stored() {
-    let reloaded = |run: &LiveRun| open_saved(&run.save(ViewState::default(), codec()).expect("it is small"));
+    let reloaded = |run: &LiveRun| complete(open_saved(&run.save(ViewState::default(), codec()).expect("it is small")));
     let mut ids = Vec::new();
     let from_link = open_address(&link(&open_text("protocol raft\nat 5ms pause n2"))).session;
     for mut run in [open_text(SCRIPT), from_link, open_address("#/p/raft/split-vote").session] {

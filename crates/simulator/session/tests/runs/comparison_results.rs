@@ -5,11 +5,12 @@ use consistory_kernel::{MS, Time};
 use consistory_scene::figure::{Figure, Step, Variant, Viewport};
 use consistory_scene::{Arg, Text, Tone};
 use consistory_session::comparison::{self, ComparisonRun, Measurement, ResultRow, comparisons};
+use consistory_session::scenario::slices::complete;
 use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, EditCommand, Session};
 
 pub(crate) fn bundled(id: &str) -> ComparisonRun {
-    comparison::open(&format!("#/vs/{id}")).unwrap_or_else(|error| panic!("{id}: {error:?}"))
+    complete(comparison::open(&format!("#/vs/{id}"))).unwrap_or_else(|error| panic!("{id}: {error:?}"))
 }
 
 /// Only the web page has the labels of results, so the last part of their key stands for them.
@@ -71,7 +72,7 @@ fn a_step_is_about_the_system_that_it_names() {
     let cases = [
         (bundled("cap"), "R = W = 1"),
         (bundled("replicated-logs"), "PBFT"),
-        (comparison::ComparisonRun::from_text(own).expect(own), "Multi-Paxos"),
+        (complete(comparison::ComparisonRun::from_text(own)).expect(own), "Multi-Paxos"),
     ];
     for (mut run, expected) in cases {
         assert_eq!(run.discussed_system(&english), None);
@@ -176,7 +177,7 @@ fn a_changed_comparison_keeps_its_results_but_not_its_walkthrough() {
 
 #[test]
 fn other_comparisons_derive_their_results() {
-    let open = |text: &str| ComparisonRun::from_text(text).expect("a comparison");
+    let open = |text: &str| complete(ComparisonRun::from_text(text)).expect("a comparison");
     let stores = "versus raft, crdt-register\nset nodes=3 clients=2\nat 400ms client c1 write x 1\n";
     assert_eq!(ids(&results_at(&mut open(stores), 0)), ["strongest", "latency_median_ms", "outcomes"]);
     let balancers = "versus load-balancing, load-balancing queue=3\n";
@@ -198,7 +199,7 @@ fn other_comparisons_derive_their_results() {
 fn a_violation_is_the_first_result() {
     let text = "versus crdt-counter, crdt-counter mutant=naive\nset nodes=2 ship=operations latency=const:15ms\n\
         at 0ms client c1 add 1\nat 0ms client c2 add 2\nrun 100ms";
-    let mut run = ComparisonRun::from_text(text).expect("a comparison");
+    let mut run = complete(ComparisonRun::from_text(text)).expect("a comparison");
     let before = results_at(&mut run, 0);
     let after = results_at(&mut run, 100 * MS);
     assert_eq!((after[0].id, after.len()), ("violations", before.len()));

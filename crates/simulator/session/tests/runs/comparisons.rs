@@ -1,11 +1,11 @@
 //! Comparisons: their text, opening them, moving and editing all runs together, and their links.
 
-use consistory_kernel::{Edit, MS, MessageAction, MessageId, ProcessId, Time};
-use consistory_scene::Status;
+use consistory_kernel::{Edit, MS, MessageAction, MessageId, ProcessId, ProcessStatus, Time};
 use consistory_session::analysis::cap::CapOutcome;
 use consistory_session::analysis::summary::{ROWS, RunSummary};
 use consistory_session::analysis::verdicts::check_history;
 use consistory_session::comparison::{Comparison, ComparisonRun, find};
+use consistory_session::scenario::slices::complete;
 use consistory_session::views::history::ClientHistory;
 use consistory_session::{
     Command, Direction, EditCommand, Session, ViewState, codec, link_from_versioned_bytes, open, open_scenario,
@@ -23,7 +23,7 @@ run 1s
 ";
 
 fn opened(text: &str) -> ComparisonRun {
-    ComparisonRun::from_text(text).unwrap_or_else(|error| panic!("{error:?} in\n{text}"))
+    complete(ComparisonRun::from_text(text)).unwrap_or_else(|error| panic!("{error:?} in\n{text}"))
 }
 
 fn say(run: &mut ComparisonRun, statement: &str) {
@@ -102,7 +102,7 @@ fn errors_have_positions() {
         ("versus raft, raft\nclient c1 sing", 2, 11, "problem.operation"),
         ("versus raft, raft\nat 5ms restart n1", 2, 8, "problem.edit.is_up"),
     ] {
-        let error = ComparisonRun::from_text(text).err().unwrap_or_else(|| panic!("{text:?} is accepted"));
+        let error = complete(ComparisonRun::from_text(text)).err().unwrap_or_else(|| panic!("{text:?} is accepted"));
         assert_eq!((error.line, error.column, error.text.key), (Some(line), Some(column), key), "{text:?}");
         check_translated(&error);
     }
@@ -157,6 +157,7 @@ fn all_runs_move_together() {
     assert_eq!(go(&mut run, Command::Step(Direction::Back)), 0);
     assert_eq!(go(&mut run, Command::Seek { to: second }), second);
     assert_eq!(run.digest(), digest);
+    assert!((second + 1..599 * MS).contains(&go(&mut run, Command::Play { to: 599 * MS, events: 3 })));
     assert_eq!(go(&mut run, Command::Advance { to: 599 * MS }), 599 * MS);
     assert_eq!(run.next_event().map(|next| next > 599 * MS), Some(true));
     assert_eq!(go(&mut run, Command::Seek { to: 1_000 * MS }), 1_000 * MS);
@@ -183,7 +184,7 @@ fn an_edit_applies_to_all_runs_and_the_script_continues() {
     assert_eq!(go(&mut run, Command::Advance { to: 300 * MS }), 300 * MS);
     for entry in run.entries() {
         let scene = entry.session.borrow().scene();
-        assert_eq!(scene.card(ProcessId(1)).map(|card| card.status), Some(Status::Crashed));
+        assert_eq!(scene.card(ProcessId(1)).map(|card| card.status), Some(ProcessStatus::Crashed));
     }
     let text = as_run(&run).scenario_text();
     assert!(text.contains("at 300ms crash n2\nat 600ms partition"), "{text}");

@@ -3,6 +3,7 @@
 use crate::saved::assert_round_trips;
 use consistory_kernel::{MS, Time};
 use consistory_session::scenario::parameters::Overrides;
+use consistory_session::scenario::slices::complete;
 use consistory_session::{
     Command, EditCommand, Session, Source, Topics, ViewState, codec, open, open_run, open_saved, open_text, scenario,
 };
@@ -35,7 +36,9 @@ pub(crate) fn shared(session: &dyn Session) -> Box<dyn Session> {
 }
 
 pub(crate) fn restored(session: &dyn Session) -> Box<dyn Session> {
-    open_saved(&session.save(ViewState::default(), codec()).expect("it is one run")).expect("our own text").session
+    complete(open_saved(&session.save(ViewState::default(), codec()).expect("it is one run")))
+        .expect("our own text")
+        .session
 }
 
 #[test]

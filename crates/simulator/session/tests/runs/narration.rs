@@ -3,10 +3,10 @@
 use super::sandbox::{act, open_text, wait};
 use consistory_kernel::MS;
 use consistory_scene::{Arg, Text};
+use consistory_session::LiveRun;
 use consistory_session::narration::{Ending, Narrator, Present, Step, steps_until, summary};
 use consistory_session::what_if::{Actions, Changes, complete};
 use consistory_session::words::{Language, sentence};
-use consistory_session::{LiveRun, Session};
 use consistory_testing::open_address;
 
 /// Three Raft nodes, of which n1 has been elected leader.
@@ -35,10 +35,12 @@ fn narrate(run: &LiveRun, events_per_call: u32) -> Narrator {
 fn a_narrator_that_catches_up_in_slices_tells_the_same_steps() {
     let run = open_text("protocol raft\ntimeout n1\nat 1s crash n1\nat 2s restart n1\nrun 3s\ncursor 3s");
     let mut sliced = Narrator::new(&run).unwrap();
-    while let behind @ 1.. = sliced.events_behind(&run) {
-        sliced.advance(7);
-        assert_eq!(sliced.events_behind(&run), behind.saturating_sub(7));
+    // It begins after the nodes have booted.
+    for _ in (u32::from(run.setup().nodes)..run.timeline().world().steps().0).step_by(7) {
+        assert!(sliced.is_behind(&run));
+        sliced.look_ahead(&run, 7);
     }
+    assert!(!sliced.is_behind(&run));
     while !sliced.look_ahead(&run, 7) {}
     let texts = |narrator: &Narrator| narrator.steps().iter().map(Step::text).collect::<Vec<_>>();
     assert_eq!(texts(&sliced), texts(&narrate(&run, u32::MAX / 2)));

@@ -3,6 +3,7 @@
 use crate::interruptions::{act, link, restored, seek, shared};
 use crate::saved::assert_round_trips;
 use consistory_kernel::{MS, Time};
+use consistory_session::scenario::slices::complete;
 use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, Direction, EditCommand, Session, Topics, open, open_saved, open_text};
 use consistory_testing::sampled_scenarios;
@@ -176,7 +177,7 @@ fn a_comparison_skips_a_step_that_no_longer_applies() {
 
 #[test]
 fn a_released_link_or_saved_run_gains_no_edits() {
-    for released in [open(RELEASED_LINK), open_saved(RELEASED_SAVED)] {
+    for released in [open(RELEASED_LINK), complete(open_saved(RELEASED_SAVED))] {
         let mut session = released.expect("it was valid when released").session;
         assert_eq!((session.digest(), session.interrupted_at()), (0x624a_2b63_b35b_0c97, Some(200 * MS)));
         seek(&mut *session, END);

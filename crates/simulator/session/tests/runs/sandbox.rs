@@ -66,7 +66,8 @@ fn an_action_drops_the_scripted_faults_and_the_scripted_requests_of_its_client()
     assert_eq!(statements(&run), ["pause n2", "client c1 read x", "client c2 write y 1"]);
     assert_eq!(counts(&run), Counts { own: 2, upcoming: 1, dropped: 3 });
 
-    let saved = open_saved(&run.save(ViewState::default(), codec()).expect("it is small")).expect("it opens").session;
+    let saved =
+        complete(open_saved(&run.save(ViewState::default(), codec()).expect("it is small"))).expect("it opens").session;
     assert_eq!(counts(saved.as_run().expect("a single run")), Counts { own: 2, upcoming: 1, dropped: 3 });
     let replayed = complete(Actions::of(&run).replay(&Changes::default().with("nodes", "5"), Position::of(&run)));
     assert_eq!(counts(&replayed.expect("it has five nodes").run), Counts { own: 2, upcoming: 1, dropped: 3 });
@@ -108,7 +109,8 @@ fn a_saved_run_keeps_the_list_of_actions_of_every_branch() {
         assert_eq!(counts(&run).own, 2);
         wait(&mut run, 150);
         run.revise(run.action_list().own[1].removal).expect("it replays");
-        let mut saved = open_saved(&run.save(ViewState::default(), codec()).expect("it is small")).expect("it opens");
+        let mut saved =
+            complete(open_saved(&run.save(ViewState::default(), codec()).expect("it is small"))).expect("it opens");
         let saved = saved.session.as_run_mut().expect("a single run");
         for branch in run.timeline_outline().branches {
             let [before, after] = [&mut run, &mut *saved].map(|run| {

@@ -1,6 +1,7 @@
 //! A saved run is restored completely: every branch, the cursor, the walkthrough and its link.
 
 use consistory_kernel::{DiskOutcome, Edit, MS, ProcessId};
+use consistory_session::scenario::slices::complete;
 use consistory_session::{Command, Direction, EditCommand, Session, ViewState, codec, open, open_saved, open_scenario};
 use consistory_testing::sampled_scenarios;
 
@@ -17,7 +18,7 @@ fn crash(session: &mut dyn Session, at: u64, node: u16) {
 pub(crate) fn assert_round_trips(session: &mut dyn Session) {
     let view = ViewState { panel: 4, speed: 2 };
     let text = session.save(view, codec()).expect("it is one run");
-    let opened = open_saved(&text).unwrap_or_else(|error| panic!("{error:?}"));
+    let opened = complete(open_saved(&text)).unwrap_or_else(|error| panic!("{error:?}"));
     let mut again = opened.session;
     assert_eq!((opened.view, opened.notice), (view, None));
     assert_eq!((again.digest(), again.now(), again.here()), (session.digest(), session.now(), session.here()));
@@ -55,7 +56,7 @@ fn every_released_saved_run_is_restored() {
     assert!(!lines.is_empty(), "there are released runs");
     for line in lines {
         let (expected, text) = line.rsplit_once(' ').expect("a digest, a number of branches and a run");
-        let mut session = open_saved(text).unwrap_or_else(|error| panic!("{text}: {error:?}")).session;
+        let mut session = complete(open_saved(text)).unwrap_or_else(|error| panic!("{text}: {error:?}")).session;
         assert_eq!(format!("{:016x} {}", session.digest(), session.timeline().branches.len()), expected);
         assert_round_trips(&mut *session);
     }
@@ -90,7 +91,7 @@ fn a_scenario_keeps_its_address_and_walkthrough() {
     let mut session = open("#/p/raft/split-vote?seed=7").expect("it is in the gallery").session;
     assert_round_trips(&mut *session);
     let text = session.save(ViewState::default(), codec()).expect("it is one run");
-    let again = open_saved(&text).expect("our own text").session;
+    let again = complete(open_saved(&text)).expect("our own text").session;
     assert!(again.link(ViewState::default(), codec()).starts_with("#/p/raft/split-vote?seed=7"));
 }
 
@@ -108,11 +109,11 @@ fn a_damaged_text_gives_an_error() {
     crash(&mut *session, 200 * MS, 2);
     let text = session.save(ViewState::default(), codec()).expect("it is one run");
     for length in 0..text.len() {
-        if let Err(error) = open_saved(&text[..length]) {
+        if let Err(error) = complete(open_saved(&text[..length])) {
             assert!(error.text.key.starts_with("problem."), "{error:?}");
         }
     }
-    assert!(open_saved("").is_err() && open_saved(&"1".repeat(200_000)).is_err());
+    assert!(complete(open_saved("")).is_err() && complete(open_saved(&"1".repeat(200_000))).is_err());
     let comparison = open("#/vs/partition").expect("it is in the gallery").session;
     assert_eq!(comparison.save(ViewState::default(), codec()), None);
 }
@@ -127,6 +128,6 @@ fn a_run_with_many_long_branches_is_saved() {
         crash(&mut *session, number * MS, 0);
     }
     let text = session.save(ViewState::default(), codec()).expect("it fits");
-    let reopened = open_saved(&text).expect("it opens").session;
+    let reopened = complete(open_saved(&text)).expect("it opens").session;
     assert_eq!((reopened.digest(), reopened.timeline()), (session.digest(), session.timeline()));
 }

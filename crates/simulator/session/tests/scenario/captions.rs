@@ -6,6 +6,7 @@
 
 use consistory_kernel::Edit;
 use consistory_scene::{Delivery, Text};
+use consistory_session::scenario::slices::complete;
 use consistory_session::{Command, Session, ViewState, codec, open, open_saved, open_scenario};
 use consistory_testing::{english, open_address};
 
@@ -31,7 +32,7 @@ fn a_caption_follows_a_changed_parameter_however_the_run_is_opened() {
     run.apply(Command::Edit(Edit::Heal.into())).unwrap();
     let view = ViewState::default();
     assert_eq!(captions(&*open(&run.link(view, codec())).unwrap().session), expected);
-    assert_eq!(captions(&*open_saved(&run.save(view, codec()).unwrap()).unwrap().session), expected);
+    assert_eq!(captions(&*complete(open_saved(&run.save(view, codec()).unwrap())).unwrap().session), expected);
     assert_eq!(captions(&*open_scenario(&run.scenario_text()).unwrap().session), expected);
 }
 

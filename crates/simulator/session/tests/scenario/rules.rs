@@ -2,6 +2,7 @@
 
 use consistory_kernel::MS;
 use consistory_session::comparison::ComparisonRun;
+use consistory_session::scenario::slices::complete;
 use consistory_session::{Command, EditCommand, RuleState, Session, ViewState, codec, open, open_scenario};
 
 /// Returns a rule's state at the cursor and at the start.
@@ -64,7 +65,7 @@ fn an_address_switches_rules_off_and_on() {
 #[test]
 fn a_protocol_can_be_compared_with_its_mutant() {
     let text = "versus raft, raft mutant=vote-twice\nset nodes=3 clients=0 seed=1 latency=const:10ms\nat 1ms timeout n1\ntimeout n2\nrun 60ms\ncursor 61ms";
-    let comparison = ComparisonRun::from_text(text).expect("a comparison");
+    let comparison = complete(ComparisonRun::from_text(text)).expect("a comparison");
     let findings: Vec<usize> =
         comparison.entries().iter().map(|entry| entry.session.borrow().findings().len()).collect();
     assert_eq!(findings, [0, 1]);

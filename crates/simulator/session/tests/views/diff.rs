@@ -1,7 +1,7 @@
 //! Comparing two instants or two branches reports exactly what differs.
 
-use consistory_kernel::{DiskOutcome, Edit, MS, Moment, ProcessId, Time};
-use consistory_scene::{Arg, Status, Text};
+use consistory_kernel::{DiskOutcome, Edit, MS, Moment, ProcessId, ProcessStatus, Time};
+use consistory_scene::{Arg, Text};
 use consistory_session::views::diff::{BranchDiff, Change, Instant, NodeDiff, OperationCounts, diff};
 use consistory_session::{Command, Direction, EditCommand, Session, open_scenario};
 
@@ -102,7 +102,7 @@ fn differences_at_the_common_end_are_listed_per_node() {
     let BranchDiff { one, other, .. } = compared(&*session);
     let nodes = differences(&*session, one.end, other.end);
     let leader = of_node(&nodes, LEADER);
-    assert_eq!(leader.status, Some(Change { one: Some(Status::Up), other: Some(Status::Crashed) }));
+    assert_eq!(leader.status, Some(Change { one: Some(ProcessStatus::Up), other: Some(ProcessStatus::Crashed) }));
     assert_eq!(leader.role, Some(Change { one: Some(Text::key("raft.role.leader")), other: None }));
     assert!(leader.fields.iter().all(|(_, change)| change.other.is_none()), "a crashed node has no fields");
     let follower = of_node(&nodes, FOLLOWER);

@@ -1,7 +1,7 @@
 //! Notable events are marked, labelled and reachable by jumps: commits, elections, lost writes and violations.
 
-use consistory_kernel::{MS, ProcessId, StepId};
-use consistory_scene::{CheckState, MarkKind, Severity, TimelineMark};
+use consistory_kernel::{MS, MarkKind, ProcessId, StepId};
+use consistory_scene::{CheckState, Severity, TimelineMark};
 use consistory_session::{Command, Direction, Selection, Session, gallery, open, open_scenario};
 use std::collections::BTreeMap;
 

@@ -26,8 +26,8 @@ pub struct Mention<'a> {
 /// assert_eq!(linked, ["Sloppy quorums", "network partition"]);
 /// ```
 pub fn find_terms<'a>(terms: impl IntoIterator<Item = &'a Term>, text: &str) -> Vec<Mention<'a>> {
-    let names: Vec<(&str, &Term)> =
-        terms.into_iter().flat_map(|term| term.names().map(move |name| (name, term))).collect();
+    let with_initials = |term: &'a Term| term.names().map(move |name| (name.chars().next().map(fold), name, term));
+    let names: Vec<_> = terms.into_iter().flat_map(with_initials).collect();
     let mut mentions: Vec<Mention<'a>> = Vec::new();
     let mut end = 0;
     for (start, character) in text.char_indices() {
@@ -36,7 +36,9 @@ pub fn find_terms<'a>(terms: impl IntoIterator<Item = &'a Term>, text: &str) -> 
         if start < end || (follows_word && is_word_character(character)) {
             continue;
         }
-        let matches = names.iter().filter_map(|(name, term)| Some((matched_length(name, &text[start..])?, *term)));
+        let initial = Some(fold(character));
+        let candidates = names.iter().filter(|(first, ..)| *first == initial);
+        let matches = candidates.filter_map(|(_, name, term)| Some((matched_length(name, &text[start..])?, *term)));
         if let Some((length, term)) = matches.max_by_key(|(length, _)| *length) {
             end = start + length;
             if mentions.iter().all(|mention| mention.term.id != term.id) {

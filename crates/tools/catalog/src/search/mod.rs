@@ -91,7 +91,7 @@ impl std::error::Error for QueryTooLong {}
 /// use consistory_session::words::Language;
 /// # consistory_protocols::install();
 ///
-/// let index = Index::with_course(&[]);
+/// let index = consistory_session::scenario::slices::complete(Index::with_course(&[]));
 /// let hits = index.search("merkel tree", Language::Chinese).unwrap();
 /// assert_eq!(hits[0].title, "默克尔树");
 /// ```
@@ -102,11 +102,11 @@ pub struct Index {
 }
 
 impl Index {
-    /// Builds the index, with the lessons and challenges of `consistory_course::OUTLINES`.
-    pub fn with_course(outlines: &[(&'static str, [[&'static str; 3]; 2])]) -> Self {
+    /// Builds the index in slices, with the lessons and challenges of `consistory_course::OUTLINES`.
+    pub async fn with_course(outlines: &[(&'static str, [[&'static str; 3]; 2])]) -> Self {
         let mut entries = entries::all();
         entries.extend(outlines.iter().map(|(address, texts)| entries::document(address, *texts)));
-        Self { ranking: Ranking::new(&entries), entries }
+        Self { ranking: Ranking::new(&entries).await, entries }
     }
 
     /// Returns what matches a query in any language, best first and in `language`. The last word may be unfinished.

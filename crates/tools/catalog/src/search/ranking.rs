@@ -10,6 +10,7 @@ use super::HitKind;
 use super::entries::{IndexEntry, Role};
 use super::lexicon::{is_filler, synonyms};
 use super::words::{Word, fold, is_chinese, joined, split};
+use consistory_session::scenario::slices::after_item;
 use std::collections::{BTreeMap, HashMap};
 
 /// The weight of a filler word, relative to another word.
@@ -107,7 +108,7 @@ impl Tally {
 }
 
 impl Ranking {
-    pub(super) fn new(entries: &[IndexEntry]) -> Self {
+    pub(super) async fn new(entries: &[IndexEntry]) -> Self {
         let mut owners = BTreeMap::<(Role, &str), Vec<usize>>::new();
         for (position, entry) in entries.iter().enumerate() {
             for text in &entry.texts {
@@ -134,6 +135,7 @@ impl Ranking {
                 names.entry(joined(&words)).or_default().push(field);
             }
             fields.push(Field { entries, role, name_length });
+            after_item(field).await;
         }
         let vocabulary = postings.into_iter().map(|(word, fields)| (Word::new(&word), fields)).collect();
         Self { kinds: entries.iter().map(|entry| entry.kind).collect(), fields, vocabulary, names }

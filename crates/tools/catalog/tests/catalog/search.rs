@@ -5,12 +5,13 @@ use consistory_protocol_api::AnySpec;
 use consistory_protocols::{SPECS, spec_of};
 use consistory_sampling as sampling;
 use consistory_session::comparison::{comparisons, indistinguishable_pairs};
+use consistory_session::scenario::slices::complete;
 use consistory_session::words::{Language, template};
 use consistory_session::{gallery, open};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-static INDEX: LazyLock<Index> = LazyLock::new(|| Index::with_course(&[]));
+static INDEX: LazyLock<Index> = LazyLock::new(|| complete(Index::with_course(&[])));
 
 const LANGUAGES: [Language; 2] = [Language::English, Language::Chinese];
 

@@ -3,8 +3,8 @@
 use super::Challenge;
 use super::quantity::quantity;
 use consistory_grading::expect;
-use consistory_kernel::{Moment, ProcessId, StepId, Time};
-use consistory_scene::{Arg, FeedLine, MarkKind, Text, text};
+use consistory_kernel::{MarkKind, Moment, ProcessId, StepId, Time};
+use consistory_scene::{Arg, FeedLine, Text, text};
 use consistory_session::causes::why;
 use consistory_session::scenario::measured_value;
 use consistory_session::views::feed;

@@ -9,7 +9,6 @@ use crate::lesson::Lesson;
 use crate::progress::{LessonRecord, QuizRecord};
 use consistory_grading::GradedRun;
 use consistory_scene::Text;
-use consistory_session::Session;
 use consistory_session::comparison::resolve_names;
 use std::cell::LazyCell;
 use std::cmp::Reverse;

@@ -8,7 +8,7 @@ use consistory_protocol_api::notation::duration_text;
 use consistory_scene::Text;
 use consistory_session::scenario::TIME_MAX;
 use consistory_session::what_if::suggested_values;
-use consistory_session::{LiveRun, Overrides, Session, SessionError, TOUR, gallery, open_run};
+use consistory_session::{LiveRun, Overrides, Session, SessionError, TOUR, gallery, open_run_in_slices};
 
 /// What a sweep uses in place of the home page's tour. The tour forces a timeout, so its election ignores the parameters.
 const INSTEAD_OF_TOUR: &str = "#/p/raft/start";
@@ -38,16 +38,18 @@ pub struct Subject {
 }
 
 impl Subject {
-    /// Opens the run.
-    pub fn open(address: &Address) -> Result<Self, SessionError> {
-        let open = |run: &str, until| open_run(source(run), &Overrides { until, ..Overrides::default() });
-        let mut run = open(address.get("run"), None)?.session;
+    /// Opens the run in slices.
+    pub async fn open(address: &Address) -> Result<Self, SessionError> {
+        let open = async |run: &str, until| {
+            open_run_in_slices(source(run), &Overrides { until, ..Overrides::default() }).await
+        };
+        let mut run = open(address.get("run"), None).await?.session;
         if let Some(end) = address.duration("end")?.filter(|end| *end > run.timeline().tip().time()) {
             let cursor = run.timeline().moment();
-            run.seek(Moment::after(end));
+            run.seek_in_slices(Moment::after(end)).await;
             run.seek(cursor);
         }
-        Ok(Self { run, start: open(&sweep::without_cursor(address.get("run")), Some(0))?.session })
+        Ok(Self { run, start: open(&sweep::without_cursor(address.get("run")), Some(0)).await?.session })
     }
 
     /// Returns an address whose subject is the run with this link, as far as it has been simulated.

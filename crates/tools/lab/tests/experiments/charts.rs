@@ -1,6 +1,6 @@
 //! Charts show the right values, open the runs behind them, and keep their texts apart at any width.
 
-use crate::{LANGUAGES, address, finished, plan, report, say};
+use crate::{LANGUAGES, address, finished, plan, published, report, say};
 use consistory_lab::experiments::{Address, Arrow, Experiment, PUBLICATIONS, Picture};
 use consistory_scene::figure::Font;
 use consistory_session::views::metrics::measure;
@@ -149,7 +149,7 @@ fn texts_fit_in_both_languages_at_every_width() {
     let sweeps = sweeps
         .map(|(fields, id)| finished(&address(&format!("sweep?seeds=8&until=1s&{fields}"), &format!("protocol {id}"))));
     let causes = finished(&Address::example_of_causes().with("futures", ["20"]));
-    for mut experiment in sweeps.into_iter().chain([causes]).chain(PUBLICATIONS.iter().map(|one| plan(&one.address())))
+    for mut experiment in sweeps.into_iter().chain([causes]).chain(PUBLICATIONS.iter().map(|one| plan(&published(one))))
     {
         for chart in experiment.charts().into_iter().map(|chart| chart.id).chain([String::new()]) {
             for language in LANGUAGES {

@@ -5,6 +5,7 @@ use consistory_kernel::Moment;
 use consistory_lab::experiments::{Address, Experiment, Pick, Subject, Work, complete};
 use consistory_protocols::IDS;
 use consistory_scene::Text;
+use consistory_session::scenario::slices;
 use consistory_session::words::Language;
 use consistory_session::{
     LiveRun, Overrides, Session, Source, ViewState, WalkthroughLine, codec, open, open_run, open_saved, open_scenario,
@@ -27,9 +28,11 @@ fn explain(experiment: &dyn Experiment, pick: Pick) -> Explained {
     let mut run = experiment.open_explained(pick, &say).expect("a valid run").session;
     let story = run.story();
     let saved = run.save(ViewState::default(), codec()).expect("a small run");
-    for copy in
-        [open(&run.link(ViewState::default(), codec())), open_saved(&saved), open_scenario(&run.scenario_text())]
-    {
+    for copy in [
+        open(&run.link(ViewState::default(), codec())),
+        slices::complete(open_saved(&saved)),
+        open_scenario(&run.scenario_text()),
+    ] {
         let copy = copy.expect("it can be read back").session;
         assert_eq!((copy.story(), copy.digest(), copy.interrupted_at()), (story.clone(), run.digest(), None));
     }
@@ -80,7 +83,7 @@ fn a_sweep_replaces_the_scenarios_narration_and_leads_to_the_measured_event() {
 fn every_protocols_sweep_explains_the_run_that_it_measured() {
     for id in IDS {
         let link = address("sweep?seeds=1&until=300ms", &format!("#/p/{id}"));
-        let link_with_defaults = Subject::open(&link).expect("a valid run").complete(link);
+        let link_with_defaults = slices::complete(Subject::open(&link)).expect("a valid run").complete(link);
         let mut sweep = finished(&link_with_defaults);
         let row = report(sweep.as_mut(), "").tables.remove(0).rows.remove(0);
         let Explained { opening, run, .. } = explain(sweep.as_ref(), row.iter().find_map(|cell| cell.pick).expect(id));
@@ -179,7 +182,7 @@ fn the_time_to_the_first_leader_does_not_depend_on_the_runs_length() {
 fn the_default_metric_is_the_time_to_the_first_leader_except_in_old_links() {
     // An old link names no metric, and must keep the default that it had when it was made.
     let old_link = address("sweep", "#/p/raft/start");
-    let subject = Subject::open(&old_link).expect("a valid run");
+    let subject = slices::complete(Subject::open(&old_link)).expect("a valid run");
     assert_eq!(subject.complete(old_link).get("metric"), "time_to_leader_ms");
     let simulated_until = 0;
     let new_link = Subject::address_of(Address::default(), "#/p/raft/start".into(), simulated_until);

@@ -9,7 +9,7 @@ mod reproductions;
 mod schedules;
 mod subjects;
 
-use consistory_lab::experiments::{Address, Experiment, Report, WORDS, Work, complete};
+use consistory_lab::experiments::{Address, Experiment, Publication, Report, WORDS, Work, complete};
 use consistory_scene::Text;
 use consistory_session::words::{Language, sentence_with};
 use consistory_testing as _;
@@ -25,6 +25,10 @@ fn say(language: Language, text: &Text) -> String {
 /// Returns the address of `tool?fields`, about a link or a scenario.
 fn address(experiment: &str, run: &str) -> Address {
     Address::parse(&format!("#/lab/{experiment}")).expect("a valid address").with("run", [run])
+}
+
+fn published(publication: &Publication) -> Address {
+    Address::parse(&format!("#/lab/published?id={}", publication.id)).expect("a valid address")
 }
 
 fn plan(address: &Address) -> Box<dyn Experiment> {

@@ -1,6 +1,6 @@
 //! The tables of `docs/experiments.md` are made from the definitions that the page runs.
 
-use crate::{LANGUAGES, finished, plan, report, say};
+use crate::{LANGUAGES, finished, plan, published, report, say};
 use consistory_lab::experiments::{PUBLICATIONS, Publication, Table};
 use consistory_scene::Text;
 use std::ops::Range;
@@ -34,7 +34,7 @@ fn markdown(publication: &Publication, table: &Table) -> String {
 
 /// Returns the table of an experiment with the measured values of the document.
 fn documented(document: &str, publication: &Publication) -> Table {
-    let mut table = report(plan(&publication.address()).as_mut(), "").tables.remove(0);
+    let mut table = report(plan(&published(publication)).as_mut(), "").tables.remove(0);
     let lines = document[place(document, publication)].lines().filter_map(|line| line.strip_prefix('|')).skip(2);
     for (row, line) in table.rows.iter_mut().zip(lines) {
         for (cell, text) in row.iter_mut().zip(line.split('|')).step_by(2).skip(1) {
@@ -59,7 +59,7 @@ fn the_document_follows_the_definitions() {
 fn rewrite_the_document() {
     let mut document = document();
     for publication in PUBLICATIONS {
-        let report = report(finished(&publication.address()).as_mut(), "");
+        let report = report(finished(&published(publication)).as_mut(), "");
         assert_eq!(report.sentences, [""; 0], "{}", publication.id);
         document.replace_range(place(&document, publication), &markdown(publication, &report.tables[0]));
         std::fs::write(DOCUMENT, &document).expect("the document is writable");

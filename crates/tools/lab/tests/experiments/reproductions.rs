@@ -5,7 +5,7 @@
 //!
 //! `sampling` reduces the number of simulated runs when the tests are to be quick.
 
-use crate::{plan, report};
+use crate::{plan, published, report};
 use consistory_kernel::MS;
 use consistory_lab::experiments::{PUBLICATIONS, Publication, PublishedRow};
 use consistory_lab::run_seed;
@@ -51,7 +51,7 @@ impl Case {
     /// Runs the row with this number of seeds, as the page would. Returns the measured value of each column.
     fn measure(&self, seeds: u32) -> Vec<f64> {
         let id = self.publication.id;
-        let mut experiment = plan(&self.publication.address());
+        let mut experiment = plan(&published(self.publication));
         let runs_per_seed = experiment.planned() / self.publication.seeds;
         for index in 0..runs_per_seed * seeds {
             let run = experiment.run(index);

@@ -74,7 +74,7 @@ fn a_state_outside_counts_and_ends_its_path() {
 
 #[test]
 fn a_violation_ends_the_search_and_leaves_it_incomplete() {
-    let broken = explored(&TwoPhase::new(3).mutated(Mutant::CommitAfterOne));
+    let broken = explored(&variant!(TwoPhase::new(3), mutant = Some(Mutant::CommitAfterOne)));
     assert_eq!((broken.complete, broken.findings.len()), (false, 1));
     assert_eq!(broken.depth, broken.findings[0].length + 1, "the level of the state that breaks it");
     let at_once = explored(&Graph { seed: 0, nodes: 1, degree: 3, bound: 1, forbidden: 0 });

@@ -9,7 +9,7 @@ use consistory_lab::explore::models::two_phase::{self, TwoPhase};
 /// One resource manager aborts while another prepares and commits alone.
 #[test]
 fn a_resource_manager_that_commits_alone() {
-    let model = TransactionCommit::new(3).mutated(transaction_commit::Mutant::CommitAlone);
+    let model = variant!(TransactionCommit::new(3), mutant = Some(transaction_commit::Mutant::CommitAlone));
     check_violation(&model, "consistent", 3);
 }
 
@@ -17,10 +17,10 @@ fn a_resource_manager_that_commits_alone() {
 #[test]
 fn a_transaction_manager_that_commits_after_one() {
     for managers in 2..=4 {
-        let model = TwoPhase::new(managers).mutated(two_phase::Mutant::CommitAfterOne);
+        let model = variant!(TwoPhase::new(managers), mutant = Some(two_phase::Mutant::CommitAfterOne));
         check_violation(&model, "consistent", 5);
     }
-    let explored = explored(&TwoPhase::new(2).mutated(two_phase::Mutant::CommitAfterOne));
+    let explored = explored(&variant!(TwoPhase::new(2), mutant = Some(two_phase::Mutant::CommitAfterOne)));
     let trace = &explored.findings[0].trace;
     assert_eq!(trace[0], "rmState = [rm1: working, rm2: working], tmState = init, tmPrepared = {}, msgs = {}");
     for action in ["RMChooseToAbort(", "RMPrepare(", "TMRcvPrepared(", "TMCommit", "RMRcvCommitMsg("] {
@@ -58,7 +58,7 @@ fn one_value_alone_is_always_agreed_on() {
 #[test]
 fn a_candidate_that_forwards_larger_identities() {
     for (nodes, length) in [(2, 4), (3, 6), (4, 8), (5, 10)] {
-        let model = ChangRoberts::new(nodes).mutated(chang_roberts::Mutant::ForwardLarger);
+        let model = variant!(ChangRoberts::new(nodes), mutant = Some(chang_roberts::Mutant::ForwardLarger));
         check_violation(&model, "correctness", length);
     }
 }

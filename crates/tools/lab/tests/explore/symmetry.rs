@@ -23,14 +23,18 @@ fn check<S: Space<State: Ord + Clone>>(full: &S, reduced: &S, orbits: u32) {
 #[test]
 fn transaction_commit() {
     for (managers, orbits) in [(2, 8), (3, 13), (4, 19), (5, 26)] {
-        check(&TransactionCommit::new(managers), &TransactionCommit::new(managers).symmetric(), orbits);
+        check(
+            &TransactionCommit::new(managers),
+            &variant!(TransactionCommit::new(managers), has_symmetry = true),
+            orbits,
+        );
     }
 }
 
 #[test]
 fn two_phase() {
     for (managers, orbits) in [(1, 12), (2, 34), (3, 80), (4, 166), (5, 314)] {
-        check(&TwoPhase::new(managers), &TwoPhase::new(managers).symmetric(), orbits);
+        check(&TwoPhase::new(managers), &variant!(TwoPhase::new(managers), has_symmetry = true), orbits);
     }
 }
 
@@ -46,9 +50,13 @@ fn paxos() {
 /// Counterexamples are equally short and still replayable, although the search stores only orbits.
 #[test]
 fn violations_are_still_found() {
-    let model = TransactionCommit::new(3).mutated(transaction_commit::Mutant::CommitAlone);
-    check_violation(&model.symmetric(), "consistent", 3);
-    check_violation(&TwoPhase::new(4).mutated(two_phase::Mutant::CommitAfterOne).symmetric(), "consistent", 5);
+    let model = variant!(TransactionCommit::new(3), mutant = Some(transaction_commit::Mutant::CommitAlone));
+    check_violation(&variant!(model, has_symmetry = true), "consistent", 3);
+    check_violation(
+        &variant!(TwoPhase::new(4), mutant = Some(two_phase::Mutant::CommitAfterOne), has_symmetry = true),
+        "consistent",
+        5,
+    );
     let paxos = |mutant| Paxos::new(3, 2, 2).mutated(mutant).symmetric();
     check_violation(&paxos(paxos::Mutant::LoneQuorums), "agreement", 8);
     check_violation(&paxos(paxos::Mutant::AnyValue), "votes-safe", 10);

@@ -150,11 +150,4 @@ impl Bridge {
         self.execution.config.program = Program::Processes(self.tape, None);
         self.execution.finish()
     }
-
-    /// Judges the run. Also returns its [recording](Trial::recording), which is empty if it would be too large.
-    pub fn finish(self) -> (Trial, String) {
-        let trial = self.judge();
-        let recording = trial.recording().unwrap_or_default();
-        (trial, recording)
-    }
 }

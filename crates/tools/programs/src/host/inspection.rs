@@ -1,7 +1,7 @@
 //! What a run says about its program: logs, errors, and the lines that sent messages.
 
 use super::raft_watch::RaftWatch;
-use super::{Config, Content, Host, Node, Unsuccessful};
+use super::{Config, Content, Host, Node, Program, Unsuccessful};
 use crate::contract::Message;
 use crate::options::SECOND;
 use crate::raft::figure::{Reporting, leaders};
@@ -120,6 +120,15 @@ impl<'a> Inspection<'a> {
 
     pub(crate) fn world(&self) -> &World<Host> {
         self.0.timeline().world().typed()
+    }
+
+    /// Works until `is_late` on the interpreters that the current branch needs in order to continue, and returns whether
+    /// they are ready. Without this, a node's first event on a branch takes as long as all its earlier ones.
+    pub fn prepare(&self, is_late: &dyn Fn() -> bool) -> bool {
+        let tip = self.0.timeline().tip().typed::<Host>();
+        let Program::Script(script, memo) = &tip.config().program else { return true };
+        let mut states = tip.config().servers().filter_map(|id| Some((id, tip.node(id)?.server()?.state)));
+        tip.halted().is_some() || states.all(|(id, state)| memo.borrow_mut().prepare(script, id, state, is_late))
     }
 
     /// Returns the last lines that one node or all have logged, oldest first.

@@ -48,7 +48,7 @@ pub(crate) struct Server {
     early: Option<Vec<Rc<str>>>,
     /// The serial number of each client's last request.
     requests: Map<ProcessId, u32>,
-    state: State,
+    pub(super) state: State,
     /// The number of messages that the program has received.
     received: u64,
     /// The index of a process's next output.

@@ -2,7 +2,7 @@
 //!
 //! An interpreter cannot be cloned, but the kernel clones nodes for keyframes and branches. So the lists of a run form a
 //! tree that remembers each input's effects, and seeking runs no JavaScript. Only a new input needs the interpreter, which
-//! is rebuilt from the list if it has gone on along another branch.
+//! catches up with the list, from its start if it has gone on along another branch.
 
 use super::{Doubt, EngineLimits, INTERRUPTED, Interpreter, RaftReport, STACK_OVERFLOW, Script, Stop};
 use crate::contract::{Message, abridged};
@@ -136,11 +136,14 @@ pub(crate) struct Memo {
     /// Each node's interpreter, with the state that it has reached.
     interpreters: BTreeMap<ProcessId, (State, Box<dyn Interpreter>)>,
     bytes: usize,
+    /// Whether [`Self::prepare`] has met an error, which it leaves to the node's next step.
+    has_failed: bool,
 }
 
 impl Memo {
     pub(crate) fn new(limits: EngineLimits) -> Self {
-        Self { limits, steps: Vec::new(), successors: BTreeMap::new(), interpreters: BTreeMap::new(), bytes: 0 }
+        let (steps, successors, interpreters) = Default::default();
+        Self { limits, steps, successors, interpreters, bytes: 0, has_failed: false }
     }
 
     /// Advances a node's state by an input, and returns the effects.
@@ -170,11 +173,8 @@ impl Memo {
             let text = text!("program.error.volume", max = plain(BYTES_MAX >> 20));
             return Err(Fault { kind: FaultKind::RunSize, text, line: None });
         }
-        let live = self.interpreters.remove(&node).filter(|(at, _)| *at == state);
-        let mut interpreter = match live {
-            Some((_, interpreter)) => interpreter,
-            None => self.rebuild(script, state).map_err(|stop| Fault::of_stop(&stop, self.limits))?,
-        };
+        let caught_up = self.catch_up(script, node, state, &|| false);
+        let (_, mut interpreter) = caught_up.map_err(|stop| Fault::of_stop(&stop, self.limits))?;
         let (result, output) = feed(script, interpreter.as_mut(), state, input);
         self.bytes += input.len() + output.len();
         // The effects are stored before any error is returned, because what was logged before an error helps to find
@@ -185,17 +185,52 @@ impl Memo {
         Ok(interpreter)
     }
 
-    fn rebuild(&self, script: &Script, state: State) -> Result<Box<dyn Interpreter>, Stop> {
-        let step = |state: State| state.0.map(|index| &self.steps[index]);
-        let path: Vec<&Step> = std::iter::successors(step(state), |last| step(last.before)).collect();
-        let mut interpreter = script.engine.start(self.limits)?;
-        interpreter.evaluate("environment.js", ENVIRONMENT)?;
-        for step in path.into_iter().rev() {
-            let (result, _) = feed(script, interpreter.as_mut(), step.before, &step.input);
-            result?;
+    /// Lets a node's interpreter catch up with a state until `is_late`. Returns whether nothing is left to do.
+    pub(crate) fn prepare(
+        &mut self,
+        script: &Script,
+        node: ProcessId,
+        state: State,
+        is_late: &dyn Fn() -> bool,
+    ) -> bool {
+        if state.0.is_some() && !self.has_failed {
+            match self.catch_up(script, node, state, is_late) {
+                Ok(reached) => return self.interpreters.entry(node).or_insert(reached).0 == state,
+                Err(_) => self.has_failed = true,
+            }
         }
-        Ok(interpreter)
+        true
     }
+
+    /// Takes a node's interpreter, and feeds it the inputs that it lacks until `is_late`. Also returns its new state.
+    fn catch_up(
+        &mut self,
+        script: &Script,
+        node: ProcessId,
+        mut state: State,
+        is_late: &dyn Fn() -> bool,
+    ) -> Result<(State, Box<dyn Interpreter>), Stop> {
+        let live = self.interpreters.remove(&node);
+        let mut missing = Vec::new();
+        while let Some(index) = state.0.filter(|_| live.as_ref().is_none_or(|(at, _)| *at != state)) {
+            missing.push(index);
+            state = self.steps[index].before;
+        }
+        let live = live.filter(|(at, _)| *at == state).map(|(_, interpreter)| interpreter);
+        let mut interpreter = live.map_or_else(|| start(script, self.limits), Ok)?;
+        while let Some(index) = missing.pop_if(|_| !is_late()) {
+            let (result, _) = feed(script, interpreter.as_mut(), state, &self.steps[index].input);
+            result?;
+            state = State(Some(index));
+        }
+        Ok((state, interpreter))
+    }
+}
+
+fn start(script: &Script, limits: EngineLimits) -> Result<Box<dyn Interpreter>, Stop> {
+    let mut interpreter = script.engine.start(limits)?;
+    interpreter.evaluate("environment.js", ENVIRONMENT)?;
+    Ok(interpreter)
 }
 
 /// Passes an input to the interpreter. Returns whether it was handled, and the effects as JSON, even after an error.

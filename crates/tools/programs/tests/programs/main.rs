@@ -21,7 +21,7 @@ mod transactions;
 mod unchecked;
 mod workloads;
 
-use consistory_programs::{Challenge, Inspection, Options, QuickJs, Script, Test, WORDS};
+use consistory_programs::{Bridge, Challenge, Inspection, Options, QuickJs, Script, Test, Trial, WORDS};
 use consistory_sampling as sampling;
 use consistory_scene::Text;
 use consistory_session::scenario::slices;
@@ -43,6 +43,12 @@ fn options(text: &str) -> Options {
 
 fn script(source: &str) -> Script {
     Script::new(source, QuickJs).unwrap()
+}
+
+fn judge_and_record(bridge: Bridge) -> (Trial, String) {
+    let trial = bridge.judge();
+    let recording = trial.recording().unwrap_or_default();
+    (trial, recording)
 }
 
 fn solution(challenge: &str) -> String {

@@ -130,7 +130,7 @@ fn the_records_of_processes_are_checked_and_recorded() {
             format!(r#"INFO {{"raft":"n{node}","seq":0,"from":1,"entries":[{entries}],"role":"leader","term":1}}"#);
         bridge.receive(10, ProcessId(node), Output::Stderr(line));
     }
-    let (trial, recording) = bridge.finish();
+    let (trial, recording) = crate::judge_and_record(bridge);
     let replayed = slices::complete(replay(recording.as_bytes())).unwrap();
     for trial in [&trial, &replayed] {
         assert!(english(&trial.failure.as_ref().unwrap().text).ends_with("n0 and n1 both lead term 1."));
@@ -147,6 +147,6 @@ fn an_invalid_record_of_a_process_is_not_skipped() {
     let mut bridge = Bridge::new(&options(CLUSTER));
     bridge.advance(0);
     bridge.receive(10, ProcessId(0), Output::Stderr(r#"{"raft":"n0","role":"boss","term":1}"#.to_owned()));
-    let failure = english(&bridge.finish().0.failure.unwrap().text);
+    let failure = english(&crate::judge_and_record(bridge).0.failure.unwrap().text);
     assert!(failure.contains("The field “role” of a printed Raft record must be like"), "{failure}");
 }

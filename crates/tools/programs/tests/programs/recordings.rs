@@ -30,7 +30,7 @@ fn record(settings: &str, wrong: u32) -> (Trial, String, u64) {
             bridge.receive(now, node, Output::Stdout(message.to_string()));
         }
     }
-    let (trial, recording) = bridge.finish();
+    let (trial, recording) = crate::judge_and_record(bridge);
     (trial, recording, requests)
 }
 
@@ -73,7 +73,7 @@ fn a_replay_has_the_same_scripted_faults() {
             let message = json!({ "src": format!("n{from}"), "dest": format!("n{to}"), "body": {} });
             bridge.receive(now, ProcessId(from), Output::Stdout(message.to_string()));
         }
-        let (live, recording) = bridge.finish();
+        let (live, recording) = crate::judge_and_record(bridge);
         let replayed = slices::complete(replay(recording.as_bytes())).unwrap();
         assert!(recording.contains(last_fault) && !live.story().is_empty(), "{recording}");
         assert_eq!(replayed.story(), live.story());

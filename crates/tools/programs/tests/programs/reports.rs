@@ -75,7 +75,7 @@ fn processes(settings: &str, mut handle: impl FnMut(&Value) -> Vec<String>) -> (
             }
         }
     }
-    bridge.finish()
+    crate::judge_and_record(bridge)
 }
 
 fn response(request: &Value, mut body: Value) -> String {

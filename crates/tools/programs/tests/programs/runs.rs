@@ -44,6 +44,28 @@ fn opening_and_rewinding_start_no_interpreter() {
 }
 
 #[test]
+fn the_interpreters_of_a_branch_are_prepared_in_slices() {
+    let started = Rc::new(Cell::new(0));
+    let program = Script::new(&solution("raft"), Counting(started.clone())).unwrap();
+    let mut session = slices::complete(program.open(&options(RAFT))).unwrap().session;
+    let mut direct = run(&solution("raft"), RAFT, 0);
+    seek(session.as_mut(), 3_000);
+    for session in [&mut session, &mut direct] {
+        seek(session.as_mut(), 2_000);
+        edit(session.as_mut(), "crash n0");
+    }
+    let inputs = Cell::new(0_u32);
+    let is_late = || inputs.replace(inputs.get() + 1) % 10 == 9;
+    let slices = (0..1_000).position(|_| Inspection::of(session.as_ref()).unwrap().prepare(&is_late));
+    assert!(slices.is_some_and(|slices| slices > 5), "{slices:?}");
+    assert_eq!(started.get(), 5, "the two running nodes start again");
+    for session in [&mut session, &mut direct] {
+        seek(session.as_mut(), 3_500);
+    }
+    assert_eq!((session.digest(), started.get()), (direct.digest(), 5));
+}
+
+#[test]
 fn a_branch_equals_a_run_with_its_edits_and_its_link() {
     let [branched, direct] = [3_000, 0].map(|ahead| {
         let mut session = run(&solution("raft"), RAFT, ahead);
@@ -227,7 +249,7 @@ fn in_slices<T>(work: impl Future<Output = T>) -> (T, u32) {
 
 #[test]
 fn a_long_link_and_a_long_log_open_in_slices() {
-    const SLICE_MAX: u32 = 300;
+    const SLICE_MAX: u32 = 20;
     let played = run(&solution("raft"), RAFT, 20_000);
     let Some(Address::Shared { options, source, run }) = Address::of_run(played.as_ref()) else { panic!("no link") };
     let (opened, count) = in_slices(script(&source).open_shared(&options, &run.unwrap()));

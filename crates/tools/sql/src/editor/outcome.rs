@@ -14,12 +14,10 @@ use consistory_scene::Text;
 use consistory_session::{LiveRun, Overrides, Session, Source, open_run};
 use std::rc::Rc;
 
-type Translation = Result<Rc<Script>, Fault>;
-
 /// The results of a worksheet, or the reason why it cannot run.
 pub struct ScriptOutcome {
     /// The script that has run, or what is wrong and where.
-    pub script: Translation,
+    pub script: Result<Rc<Script>, Fault>,
     /// The results of each line of the document. Empty if it has not run.
     pub lines: Vec<LineOutcome>,
     /// Where output that was pasted with the setup differs from its results.
@@ -33,7 +31,7 @@ pub struct ScriptOutcome {
 }
 
 /// The results of one line of a document.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct LineOutcome {
     /// The responses to its statements. If it has waited, each later response has the index of the line that ended the
     /// wait.
@@ -46,35 +44,34 @@ pub struct LineOutcome {
     pub contradictions: Vec<Text>,
 }
 
+/// The outcome of a script without statements.
+impl Default for ScriptOutcome {
+    fn default() -> Self {
+        let (lines, setup_contradictions, notes, proposal, responses) = Default::default();
+        Self { script: Ok(Rc::default()), lines, setup_contradictions, notes, proposal, responses }
+    }
+}
+
 impl ScriptOutcome {
-    /// Runs a worksheet. Also returns its run, to which the worksheet is attached, if it could run.
-    pub fn new(worksheet: &Worksheet, overrides: &Overrides) -> (Self, Option<LiveRun>) {
-        Self::of(worksheet, worksheet.document.script(worksheet.engine).map(Rc::new), overrides)
+    /// Runs a worksheet in slices. Also returns its run, to which the worksheet is attached, if it could run.
+    pub async fn new(worksheet: &Worksheet, overrides: &Overrides) -> (Self, Option<LiveRun>) {
+        Self::of(worksheet, None, overrides).await
     }
 
     /// Like [`Self::new`] for this outcome's own worksheet, which need not be translated again.
-    pub fn repeat(&self, worksheet: &Worksheet, overrides: &Overrides) -> (Self, Option<LiveRun>) {
-        match &self.script {
-            Ok(script) => Self::of(worksheet, Ok(script.clone()), overrides),
-            Err(_) => Self::new(worksheet, overrides),
-        }
+    pub async fn repeat(&self, worksheet: &Worksheet, overrides: &Overrides) -> (Self, Option<LiveRun>) {
+        Self::of(worksheet, self.script.clone().ok(), overrides).await
     }
 
-    fn of(worksheet: &Worksheet, script: Translation, overrides: &Overrides) -> (Self, Option<LiveRun>) {
+    async fn of(worksheet: &Worksheet, script: Option<Rc<Script>>, overrides: &Overrides) -> (Self, Option<LiveRun>) {
         let Worksheet { document, engine, .. } = worksheet;
-        let fault = match script.and_then(|script| Self::run(worksheet, script, overrides)) {
-            Ok((outcome, run)) => return (outcome, Some(run)),
-            Err(fault) => fault,
-        };
-        let outcome = Self {
-            script: Err(fault),
-            lines: Vec::new(),
-            setup_contradictions: Vec::new(),
-            notes: Vec::new(),
-            proposal: if document.unassigned.is_empty() { document.proposed_tables(*engine) } else { String::new() },
-            responses: Vec::new(),
-        };
-        (outcome, None)
+        match Box::pin(Self::run(worksheet, script, overrides)).await {
+            Ok((outcome, run)) => (outcome, Some(run)),
+            Err(fault) => {
+                let proposal = document.unassigned.is_empty().then(|| document.proposed_tables(*engine));
+                (Self { script: Err(fault), proposal: proposal.unwrap_or_default(), ..Self::default() }, None)
+            }
+        }
     }
 
     /// Returns a run without statements, which holds a worksheet that cannot run and its settings.
@@ -84,10 +81,18 @@ impl ScriptOutcome {
         Ok(run)
     }
 
-    fn run(worksheet: &Worksheet, script: Rc<Script>, overrides: &Overrides) -> Result<(Self, LiveRun), Fault> {
-        let mut run = script.open(overrides)?.session;
-        let report = Report::new(&script, &mut run)?;
-        let mut lines = vec![LineOutcome::default(); worksheet.document.lines.len()];
+    async fn run(
+        sheet: &Worksheet,
+        script: Option<Rc<Script>>,
+        overrides: &Overrides,
+    ) -> Result<(Self, LiveRun), Fault> {
+        let script = match script {
+            Some(script) => script,
+            None => Rc::new(sheet.document.script(sheet.engine).await?),
+        };
+        let mut run = script.open_in_slices(overrides).await?.session;
+        let report = Report::new(&script, &mut run).await?;
+        let mut lines = vec![LineOutcome::default(); sheet.document.lines.len()];
         let mut last_sent = None;
         let mut is_note_placed = vec![false; report.notes.len()];
         for row in &report.rows {
@@ -114,7 +119,7 @@ impl ScriptOutcome {
         let setup_rows = report.rows.iter().filter(|row| row.line.is_none());
         let setup_contradictions = setup_rows.filter_map(|row| row.contradiction.clone()).collect();
         let (script, responses) = (Ok(script), responses_of(&run));
-        run.attach(worksheet.attachment(&run, true));
+        run.attach(sheet.attachment(&run, true));
         Ok((Self { script, lines, setup_contradictions, notes, proposal: String::new(), responses }, run))
     }
 
@@ -133,11 +138,11 @@ impl ScriptOutcome {
 
     /// Returns the other plans that would change the outcome, each with the index of its line. This runs the script
     /// several times.
-    pub fn other_plans(&self, overrides: &Overrides) -> Vec<(usize, OtherPlan)> {
+    pub async fn other_plans(&self, overrides: &Overrides) -> Vec<(usize, OtherPlan)> {
         let Ok(script) = &self.script else { return Vec::new() };
         let with_line = |plan: OtherPlan| Some((script.statements().get(plan.statement)?.origin?, plan));
         // The script has just run with these settings, so this does not fail.
-        other_plans(script, overrides).unwrap_or_default().into_iter().filter_map(with_line).collect()
+        Box::pin(other_plans(script, overrides)).await.unwrap_or_default().into_iter().filter_map(with_line).collect()
     }
 
     /// Rewrites the lines of this outcome's worksheet so that they force one of its other plans.

@@ -7,6 +7,7 @@ use crate::source::Source;
 use crate::translate::is_definition;
 use consistory_scene::Text;
 use consistory_session::SessionError;
+use consistory_session::scenario::slices::complete;
 use consistory_transactions::isolation::console::Schema;
 use consistory_transactions::isolation::language::Statement;
 use sqlparser::tokenizer::Location;
@@ -88,8 +89,9 @@ impl Worksheet {
     /// Adds statements to the setup. They replace it if they can run only by themselves, as a new definition of a table
     /// does, or if it has only the built-in table and nothing uses that.
     fn add_tables(&mut self, sql: &str) {
-        let is_valid =
-            |setup: &str| Document { setup: setup.to_owned(), ..Document::default() }.script(self.engine).is_ok();
+        let is_valid = |setup: &str| {
+            complete(Document { setup: setup.to_owned(), ..Document::default() }.script(self.engine)).is_ok()
+        };
         let mut extended = self.clone();
         extended.add_to_setup(sql);
         let is_unused = self.has_built_in_table() && statements_of(&self.document).next().is_none();

@@ -55,7 +55,7 @@ pub(super) fn words(text: &str) -> impl Iterator<Item = (usize, &str)> {
 
 /// Returns whether a word is in a list, in any letter case.
 pub(super) fn is_among(word: &str, list: &str) -> bool {
-    list.split(' ').any(|known| known.eq_ignore_ascii_case(word))
+    list.as_bytes().split(|byte| *byte == b' ').any(|known| known.eq_ignore_ascii_case(word.as_bytes()))
 }
 
 /// Returns the token with this index in the [`head`] of a text, or an empty string if there is none.
@@ -65,6 +65,14 @@ pub(super) fn word(text: &str, index: usize) -> &str {
 
 /// Returns whether a text begins with the tokens of a phrase. In the phrase, `_` stands for any name.
 pub(super) fn begins_with(text: &str, phrase: &str) -> bool {
+    // Most phrases are ruled out by their first letter.
+    if let (Some(own), Some(known)) = (text.bytes().next(), phrase.bytes().next())
+        && own.is_ascii_graphic()
+        && known != b'_'
+        && !own.eq_ignore_ascii_case(&known)
+    {
+        return false;
+    }
     let matches = |word: &str, known: &str| match known {
         "_" => word.starts_with(char::is_alphabetic),
         _ => word.eq_ignore_ascii_case(known),

@@ -14,6 +14,7 @@ use crate::results::console;
 use crate::script::Script;
 use consistory_kernel::Map;
 use consistory_scene::{Text, text};
+use consistory_session::scenario::slices::{checkpoint, complete};
 use consistory_session::words::args::plain;
 use consistory_session::{Command, Overrides, Session};
 use consistory_transactions::isolation::language::{self, Level, Name};
@@ -43,15 +44,15 @@ pub struct OtherPlan {
 
 /// Returns the plausible plans that change a wait, an error, a count or a set of rows, in the order of their
 /// statements. A script whose plans are all certain is not run.
-pub fn other_plans(script: &Script, overrides: &Overrides) -> Result<Vec<OtherPlan>> {
+pub async fn other_plans(script: &Script, overrides: &Overrides) -> Result<Vec<OtherPlan>> {
     let level = strictest_level(script, overrides);
     let doubtful = doubtful_statements(script, level);
     if doubtful.is_empty() {
         return Ok(Vec::new());
     }
     let overrides = &Overrides { until: None, ..overrides.clone() };
-    let mut run = script.open(overrides)?.session;
-    let own = outcome::outcomes(script, &Report::new(script, &mut run)?);
+    let mut run = script.open_in_slices(overrides).await?.session;
+    let own = outcome::outcomes(script, &Report::new(script, &mut run).await?);
     // The statements for which each index of each table is plausible. Scans of tables sort first.
     let mut plans = Map::<(Name, String), Vec<usize>>::new();
     for position in doubtful {
@@ -61,18 +62,19 @@ pub fn other_plans(script: &Script, overrides: &Overrides) -> Result<Vec<OtherPl
         for index in console(&run)?.other_plans(statement, level) {
             plans.entry((index, query.table.to_ascii_lowercase())).or_default().push(position);
         }
+        checkpoint().await;
     }
     let mut found = Vec::new();
     let mut single_replays = 0..SINGLE_REPLAYS_MAX;
     for ((index, _), mut positions) in plans.into_iter().take(PLANS_MAX) {
-        let replay = |positions: &[usize]| outcome::replay(&with_hints(script, positions, &index), overrides);
-        let other = replay(&positions)?;
+        let replay = async |changed: &[usize]| outcome::replay(&with_hints(script, changed, &index), overrides).await;
+        let other = replay(&positions).await?;
         if other == own {
             continue;
         }
         if positions.len() > 1 {
             for (position, _) in positions.clone().into_iter().zip(&mut single_replays) {
-                if replay(&[position])? == other {
+                if replay(&[position]).await? == other {
                     positions = vec![position];
                     break;
                 }
@@ -86,7 +88,7 @@ pub fn other_plans(script: &Script, overrides: &Overrides) -> Result<Vec<OtherPl
 
 /// Adds a note for each of the [`other_plans`] to the rows of its statements.
 pub fn add_notes(report: &mut Report, script: &Script, overrides: &Overrides) -> Result<()> {
-    for plan in other_plans(script, overrides)? {
+    for plan in complete(other_plans(script, overrides))? {
         let statements = plan.further.iter().map(|(statement, _)| *statement).chain([plan.statement]);
         let rows: Vec<usize> = statements.filter_map(|statement| outcome::row_of(script, report, statement)).collect();
         if rows.is_empty() {

@@ -33,8 +33,8 @@ impl PlanOutcome {
 /// The outcome of each of [`Script::statements`], or `None` if the statement is never sent.
 pub(super) type Outcomes = Vec<Option<PlanOutcome>>;
 
-pub(super) fn replay(script: &Script, overrides: &Overrides) -> Result<Outcomes> {
-    let report = Report::new(script, &mut script.open(overrides)?.session)?;
+pub(super) async fn replay(script: &Script, overrides: &Overrides) -> Result<Outcomes> {
+    let report = Report::new(script, &mut script.open_in_slices(overrides).await?.session).await?;
     Ok(outcomes(script, &report))
 }
 

@@ -1,6 +1,7 @@
 //! Pasted text that leaves a session or the order open, and the document in which the user decides them.
 
 use crate::support::{english, overrides, results_from};
+use consistory_session::scenario::slices::complete;
 use consistory_sql::document::{Document, Line, Place};
 use consistory_sql::{Engine, Script};
 
@@ -18,7 +19,7 @@ fn with_lines(lines: &[(u8, &str)]) -> Document {
 }
 
 fn results(document: &Document) -> String {
-    let script = document.script(Engine::Postgres).unwrap();
+    let script = complete(document.script(Engine::Postgres)).unwrap();
     results_from(&mut script.open(&overrides("")).unwrap().session, script.time_of(0))
 }
 
@@ -74,7 +75,7 @@ fn what_a_text_does_not_state_is_left_to_the_user() {
         assert_eq!(Script::read_unordered(&text, Engine::Postgres).is_ok(), doubt == "order", "{text}");
         let document = Document::read(&text, Engine::Postgres).unwrap();
         assert_eq!((&*document.setup, &*listed(&document.unassigned)), (SETUP, unassigned), "{text}");
-        assert_eq!(document.script(Engine::Postgres).unwrap_err().place, Place::Unassigned);
+        assert_eq!(complete(document.script(Engine::Postgres)).unwrap_err().place, Place::Unassigned);
     }
 }
 
@@ -102,7 +103,7 @@ fn a_comment_ends_with_its_line() {
 
 #[test]
 fn an_error_names_its_part_of_the_document() {
-    let place = |document: Document| document.script(Engine::Postgres).unwrap_err().place;
+    let place = |document: Document| complete(document.script(Engine::Postgres)).unwrap_err().place;
     assert_eq!(place(with_lines(&[(1, "BEGIN; TABLE t"), (2, "SELECT 'a"), (1, "COMMIT")])), Place::Line(1));
     assert_eq!(place(with_lines(&[(1, "BEGIN"), (1, &"COMMIT;".repeat(198))])), Place::Line(1));
     for setup in ["CREATE TABLE", "The table has two rows."] {
@@ -114,7 +115,7 @@ fn an_error_names_its_part_of_the_document() {
 fn rows_that_are_only_printed_below_their_table_are_refused() {
     let text = "CREATE TABLE t (k int);\n+---+\n| k |\n+---+\n| 1 |\n+---+\nT1: DELETE FROM t;";
     assert_eq!(Script::read(text, Engine::MySql).unwrap_err().text.key, "sql.printed_rows");
-    let fault = Document::read(text, Engine::MySql).unwrap().script(Engine::MySql).unwrap_err();
+    let fault = complete(Document::read(text, Engine::MySql).unwrap().script(Engine::MySql)).unwrap_err();
     assert_eq!((fault.place, fault.error.text.key), (Place::Setup, "sql.printed_rows"));
 }
 
@@ -124,7 +125,7 @@ fn placeholders_get_the_users_values() {
     let names: Vec<_> = document.lines.iter().map(|line| line.placeholders(Engine::Postgres).join(" ")).collect();
     assert_eq!(names, ["$2 $1", "? ?"]);
     document.lines[0].values = vec!["-4".into(), "'1'".into()];
-    let fault = document.script(Engine::Postgres).unwrap_err();
+    let fault = complete(document.script(Engine::Postgres)).unwrap_err();
     assert_eq!((fault.place, fault.error.text.key), (Place::Line(1), "sql.placeholder"));
     document.lines[1].values = vec!["k; it's".into(), "NULL".into()];
     assert_eq!(results(&document), "1 row | (-8, k; it's, NULL, ?)");

@@ -2,6 +2,7 @@
 
 use crate::support::{english, enter, overrides};
 use consistory_kernel::ProcessId;
+use consistory_session::scenario::slices::next_slice;
 use consistory_session::what_if::{Actions, Changes, Position, complete};
 use consistory_session::{LiveRun, Overrides, Session, Source, ViewState, codec, gallery, open_run, open_saved};
 use consistory_sql::Engine;
@@ -24,7 +25,10 @@ fn pasted(text: &str) -> Worksheet {
 }
 
 fn run(worksheet: &Worksheet) -> (ScriptOutcome, Option<LiveRun>) {
-    ScriptOutcome::new(worksheet, &overrides(&format!("engine={} level=read-committed", worksheet.engine.id())))
+    complete(ScriptOutcome::new(
+        worksheet,
+        &overrides(&format!("engine={} level=read-committed", worksheet.engine.id())),
+    ))
 }
 
 /// Returns the responses to each statement, separated by ` | `. `@` precedes the index of the line that ended a wait.
@@ -150,7 +154,7 @@ fn a_worksheet_stays_with_its_run_and_outside_its_digest() {
     let check = |shown: &LiveRun, worksheet: &Worksheet| {
         let linked = open(&shown.link(ViewState::default(), codec()));
         assert_eq!((&Worksheet::of_run(&linked), linked.digest()), (worksheet, shown.digest()));
-        let saved = open_saved(&shown.save(ViewState::default(), codec()).unwrap()).unwrap().session;
+        let saved = complete(open_saved(&shown.save(ViewState::default(), codec()).unwrap())).unwrap().session;
         assert_eq!(&worksheet_of(&*saved), worksheet);
         let changes = Changes::default().with("level", "serializable");
         let replayed = complete(Actions::of(shown).replay(&changes, Position::of(shown))).unwrap().run;
@@ -174,13 +178,16 @@ fn every_scenario_opens_as_a_script() {
     for item in gallery().iter().filter(|item| item.protocol == settings::PROTOCOL) {
         let shown = open(&format!("#/p/{}", item.id));
         let worksheet = Worksheet::of_run(&shown);
-        let (outcome, _) = ScriptOutcome::new(&worksheet, &settings::overrides(&shown, worksheet.engine, None));
+        let (outcome, _) =
+            complete(ScriptOutcome::new(&worksheet, &settings::overrides(&shown, worksheet.engine, None)));
         assert!(outcome.script.is_ok(), "{}: {:?}", item.id, outcome.script);
     }
     let shown = open("#/p/isolation/lost-update");
     let worksheet = Worksheet::of_run(&shown);
     let agrees_at = |level| {
-        ScriptOutcome::new(&worksheet, &settings::overrides(&shown, worksheet.engine, level)).0.agrees_with(&shown)
+        complete(ScriptOutcome::new(&worksheet, &settings::overrides(&shown, worksheet.engine, level)))
+            .0
+            .agrees_with(&shown)
     };
     assert!(agrees_at(None) && !agrees_at(Some("serializable")));
     assert!(!run(&worksheet).0.agrees_with(&open("#/p/raft")));
@@ -210,11 +217,15 @@ fn another_plan_or_engine_can_be_chosen() {
     ));
     worksheet.edit(0, |line| line.text += "; UPDATE a SET n = 1 WHERE g >= 2");
     let settings = overrides("engine=mysql level=repeatable-read");
-    let (outcome, _) = ScriptOutcome::new(&worksheet, &settings);
-    let [(0, plan)] = &outcome.other_plans(&settings)[..] else { panic!("one plan, for the first line") };
+    let (outcome, _) = complete(ScriptOutcome::new(&worksheet, &settings));
+    let [(0, plan)] = &complete(outcome.other_plans(&settings))[..] else { panic!("one plan, for the first line") };
     outcome.force_plan(&mut worksheet, plan);
     assert_eq!(outcome.lines[1].responses.len(), 1);
-    assert_eq!(ScriptOutcome::new(&worksheet, &settings).0.lines[1].responses.len(), 2, "it waits, and then ends");
+    assert_eq!(
+        complete(ScriptOutcome::new(&worksheet, &settings)).0.lines[1].responses.len(),
+        2,
+        "it waits, and then ends"
+    );
     assert_eq!(worksheet.other_engine(), None);
     worksheet.engine = Engine::Postgres;
     assert_eq!(worksheet.other_engine(), Some(Engine::MySql));
@@ -236,4 +247,16 @@ fn an_engine_brings_its_level_unless_one_was_chosen() {
         Some("read-committed")
     );
     assert_eq!(level(&format!("{SANDBOX}?level=serializable"), Engine::MySql), None);
+}
+
+#[test]
+fn a_script_is_translated_and_reported_statement_by_statement() {
+    let statements = 50;
+    let worksheet = pasted(&(TABLE.to_owned() + &"T1: UPDATE a SET n = n + 1;\n".repeat(statements)));
+    let settings = overrides("engine=postgres");
+    let mut work = std::pin::pin!(ScriptOutcome::new(&worksheet, &settings));
+    let ((outcome, _), slices) = (0..10_000).find_map(|count| Some((next_slice(work.as_mut())?, count))).unwrap();
+    assert_eq!(outcome.lines.len(), statements);
+    // A statement takes one slice to translate, and one to run. The report takes one for each of its three times.
+    assert!(slices >= 5 * statements, "{slices}");
 }

@@ -4,6 +4,7 @@
 use crate::support::{check_script, english, overrides};
 use consistory_kernel::ProcessId;
 use consistory_session::Session;
+use consistory_session::scenario::slices::complete;
 use consistory_sql::report::Report;
 use consistory_sql::{Engine, Script, prompt, results};
 
@@ -250,7 +251,7 @@ fn a_line_break_is_shown_as_an_escape_of_sql() {
     let text = script("text", &["NULL"], "UPDATE a SET v = E'it''s\\nhere'");
     let mut run = Script::read(&text, Engine::Postgres).unwrap().open(&overrides(POSTGRES)).unwrap().session;
     let end = run.now();
-    let (_, last) = results::until(&mut run, end).unwrap().pop().unwrap();
+    let (_, last) = complete(results::until(&mut run, end)).unwrap().pop().unwrap();
     assert_eq!(last.sql, "UPDATE a SET v=E'it\\'s\\nhere'");
 }
 
@@ -260,7 +261,7 @@ fn a_limit_is_named() {
     let expected = "1 row | 1 row | 1 row | 1 row | not simulated: a computed text of more than 4,096 bytes";
     runs(POSTGRES, "text", &["'x'"], &doublings, expected);
     let long = Script::read(&script("text", &["'x'"], &doublings), Engine::Postgres).unwrap();
-    assert!(Report::new(&long, &mut long.open(&overrides(POSTGRES)).unwrap().session).is_err());
+    assert!(complete(Report::new(&long, &mut long.open(&overrides(POSTGRES)).unwrap().session)).is_err());
     let columns: Vec<String> = (0..65).map(|number| format!("c{number} int")).collect();
     refuses(POSTGRES, "int", &["1"], &format!("CREATE TABLE b ({})", columns.join(", ")), "at most 64 columns");
 }

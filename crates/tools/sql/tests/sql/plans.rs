@@ -1,6 +1,7 @@
 //! The other plans that a server might choose. Each plan's result was confirmed on `MySQL` 8.4 or `PostgreSQL` 15.
 
 use crate::support::{check_script, english, overrides, report};
+use consistory_session::scenario::slices::complete;
 use consistory_sql::plans::{OtherPlan, add_notes, other_plans};
 use consistory_sql::{Engine, Script};
 
@@ -25,7 +26,7 @@ fn script(rows: usize, statements: &[impl AsRef<str>]) -> String {
 fn plans(settings: &str, rows: usize, statements: &[&str]) -> Vec<OtherPlan> {
     let overrides = overrides(settings);
     let script = Script::read(&script(rows, statements), Engine::of(&overrides.settings)).unwrap();
-    other_plans(&script, &overrides).unwrap()
+    complete(other_plans(&script, &overrides)).unwrap()
 }
 
 /// Checks that a script has one other plan, and the results of the script once the plan's statements are typed in.

@@ -2,6 +2,7 @@
 
 use consistory_kernel::ProcessId;
 use consistory_scene::Text;
+use consistory_session::scenario::slices::complete;
 use consistory_session::words::{Language, sentence_with};
 use consistory_session::{Command, Overrides, Session, ViewState, codec, open, open_scenario};
 use consistory_sql::editor::{ScriptOutcome, settings};
@@ -23,7 +24,7 @@ pub(crate) fn overrides(settings: &str) -> Overrides {
 /// Returns the statements' results from the time `from` onwards, separated by ` | `. Plain `ok` results are left out.
 pub(crate) fn results_from(session: &mut dyn Session, from: u64) -> String {
     let end = session.now();
-    let entries = results::until(session, end).unwrap().into_iter().filter(|(time, _)| *time >= from);
+    let entries = complete(results::until(session, end)).unwrap().into_iter().filter(|(time, _)| *time >= from);
     let texts = entries.map(|(_, entry)| english(&results::describe(&entry.response)));
     texts.filter(|text| text != "ok").collect::<Vec<_>>().join(" | ")
 }
@@ -45,7 +46,7 @@ pub(crate) fn check_script(settings: &str, sql: &str, expected: &str) {
 pub(crate) fn report(settings: &str, sql: &str) -> Report {
     let overrides = overrides(settings);
     let script = Script::read(sql, Engine::of(&overrides.settings)).expect(sql);
-    Report::new(&script, &mut script.open(&overrides).expect(sql).session).unwrap()
+    complete(Report::new(&script, &mut script.open(&overrides).expect(sql).session)).unwrap()
 }
 
 /// Types a text at a client's prompt, and advances the run as the page does.
@@ -53,7 +54,7 @@ pub(crate) fn enter(session: &mut Box<dyn Session>, client: u16, text: &str) {
     match prompt::read(&**session, ProcessId(client), text).expect(text) {
         Submission::Script(worksheet) => {
             let overrides = settings::overrides(&**session, worksheet.engine, None);
-            *session = Box::new(ScriptOutcome::new(&worksheet, &overrides).1.expect(text));
+            *session = Box::new(complete(ScriptOutcome::new(&worksheet, &overrides)).1.expect(text));
         }
         Submission::Statements(edits) => {
             for edit in edits {

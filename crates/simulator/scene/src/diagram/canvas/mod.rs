@@ -17,8 +17,8 @@ use crate::graphics::scale::{height, line, radius};
 use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Variant, Vocabulary, card_parts};
 use crate::layout::Point;
 use crate::step::Step;
-use crate::{Card, Fate, Rect, Status, Text, Tone, Translate};
-use consistory_kernel::{MessageId, ProcessId};
+use crate::{Card, Fate, Rect, Text, Tone, Translate};
+use consistory_kernel::{MessageId, ProcessId, ProcessStatus};
 use floating::Floating;
 use std::collections::BTreeMap;
 
@@ -352,7 +352,9 @@ impl<'a> Canvas<'a> {
 
     /// Returns whether a node has stopped, and only a symbol says so. A time axis has the word on the node's lane.
     fn is_wordless(&self, slot: &Slot) -> bool {
-        let Some(card) = self.sizing.scene.card(slot.id).filter(|card| card.status != Status::Up) else { return false };
+        let Some(card) = self.sizing.scene.card(slot.id).filter(|card| card.status != ProcessStatus::Up) else {
+            return false;
+        };
         let role = self.translate(&card.role);
         let has_role = slot.face.iter().flat_map(|item| &item.texts).any(|line| line.text == role);
         let is_standard = slot.face.is_empty() && self.sizing.variant != Variant::Name;

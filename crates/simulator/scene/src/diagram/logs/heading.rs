@@ -12,7 +12,8 @@ use crate::graphics::card_parts::{background, border, cross, cross_in, tag};
 use crate::graphics::scale::{client, font_size, height, line, opacity, radius, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark};
 use crate::layout::Point;
-use crate::{Arg, Card, Emphasis, Rect, Status, Text, TimerArc, Tone};
+use crate::{Arg, Card, Emphasis, Rect, Text, TimerArc, Tone};
+use consistory_kernel::ProcessStatus;
 
 /// The length of a timer's bar.
 const BAR_LENGTH: f64 = 52.0;
@@ -51,7 +52,7 @@ impl<'c, 'a> Heading<'c, 'a> {
         let heights = if is_largest { [height::TALL, height::ROW] } else { [height::ROW, height::LINE] };
         let [first, mut rest] = area.lines(heights);
         self.write_name_and_role(first, is_largest);
-        if self.card.status == Status::Crashed {
+        if self.card.status == ProcessStatus::Crashed {
             self.draw_cross(rest);
             return self.finish();
         }
@@ -97,7 +98,7 @@ impl<'c, 'a> Heading<'c, 'a> {
             let role_end = self.write_role(room.translated(Point { x: space::XS, y: 0.0 }), font_size::BODY);
             rest = rest.with_left(role_end + space::L);
         }
-        if self.card.status == Status::Crashed {
+        if self.card.status == ProcessStatus::Crashed {
             self.draw_cross(rest);
         } else if !is_role_below_name && !is_role_beside_name && self.card.has_notable_role() {
             self.squeeze_in_role(rest);
@@ -172,7 +173,7 @@ impl<'c, 'a> Heading<'c, 'a> {
             _ => false,
         };
         let unwritten_fact = if is_fact_written { None } else { fact };
-        if self.card.status == Status::Crashed {
+        if self.card.status == ProcessStatus::Crashed {
             // A cross replaces the dial.
             let cross_margin = diameter / 5.0;
             self.item.shapes.push(cross_in(dial.expanded(-cross_margin), line::HEAVY));
@@ -251,7 +252,7 @@ impl<'c, 'a> Heading<'c, 'a> {
     fn write_role(&mut self, line: Rect, size: f64) -> f64 {
         let card = self.card;
         let text = self.canvas.translate(&card.shown_role());
-        let is_leading = card.emphasis == Emphasis::Strong && card.status == Status::Up;
+        let is_leading = card.emphasis == Emphasis::Strong && card.status == ProcessStatus::Up;
         let padding = 2.0 * space::L;
         if is_leading && size > font_size::SMALL && Font::BOLD.fits(&text, line.width - padding) {
             let font = Font::bold(size).shrunk_to_fit(&text, line.width - padding);
@@ -262,7 +263,7 @@ impl<'c, 'a> Heading<'c, 'a> {
             return pill.right();
         }
         let wording = if Font::REGULAR.fits(&text, line.width) { text } else { self.brief_role() };
-        let is_plain = card.emphasis == Emphasis::Plain && card.status == Status::Up;
+        let is_plain = card.emphasis == Emphasis::Plain && card.status == ProcessStatus::Up;
         let font = Font { size, is_bold: !is_plain }.shrunk_to_fit(&wording, line.width);
         let text = self.canvas.fitted(&wording, font, line.width);
         let after_role = self.item.write_from_left(text, line, font, card.role_ink());

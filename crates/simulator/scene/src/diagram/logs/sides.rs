@@ -4,8 +4,8 @@ use super::{Log, Logs};
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::sizing::Verdicts;
 use crate::graphics::{Font, Ink, Item};
-use crate::{Rect, Scene, Status, Tone, sort, text};
-use consistory_kernel::ProcessId;
+use crate::{Rect, Scene, Tone, sort, text};
+use consistory_kernel::{ProcessId, ProcessStatus};
 
 /// If a partition has more sides than this, the processes are not grouped by side.
 const SIDES_MAX: usize = 3;
@@ -68,7 +68,7 @@ impl Side<'_> {
     pub(super) fn paint_title(&self, canvas: &mut Canvas<'_>, logs: &Logs, line: Rect, size: f64) -> f64 {
         let total = logs.voters.len();
         let voters = || self.logs.iter().filter(|log| logs.voters.contains(&log.id));
-        let running = voters().filter(|log| canvas.sizing.scene.status(log.id) == Some(Status::Up)).count();
+        let running = voters().filter(|log| canvas.sizing.scene.status(log.id) == Some(ProcessStatus::Up)).count();
         let Some(first) = self.logs.first() else { return line.left() };
         if total == 0 {
             return line.left();

@@ -8,8 +8,8 @@ use crate::graphics::card_parts::{background, border, circled_cross, fault_tags}
 use crate::graphics::scale::{TOLERANCE, font_size, height, radius, space, symbol};
 use crate::graphics::{Align, Font, Ink, Item, Shape, Target, TimerMark};
 use crate::layout::Point;
-use crate::{Card, Emphasis, Rect, Status, Text, Tone};
-use consistory_kernel::ProcessId;
+use crate::{Card, Emphasis, Rect, Text, Tone};
+use consistory_kernel::{ProcessId, ProcessStatus};
 
 /// The height of the line with the name.
 const NAME_HEIGHT: f64 = height::LINE;
@@ -101,8 +101,8 @@ impl Peer {
             _ => self.tone,
         };
         let tone = match card.status {
-            Status::Up if is_disc(rect) => state_tone,
-            Status::Up => self.tone,
+            ProcessStatus::Up if is_disc(rect) => state_tone,
+            ProcessStatus::Up => self.tone,
             _ => None,
         };
         let ink = tone.map_or(card.name_ink(), Ink::Upon);
@@ -131,7 +131,7 @@ impl Peer {
 
     /// Returns the protocol's state of a running node, and otherwise the node's status, such as "crashed".
     fn shown_state(&self, card: &Card) -> Option<Chip> {
-        if card.status == Status::Up { self.state.clone() } else { Some(card.shown_role().into()) }
+        if card.status == ProcessStatus::Up { self.state.clone() } else { Some(card.shown_role().into()) }
     }
 
     fn write_disc(&self, item: &mut Item, card: &Card, ink: Ink) {
@@ -178,7 +178,7 @@ impl Peer {
         }
         let Some(state) = self.shown_state(card) else { return };
         let mut line = inner.bottom_part(STATE_HEIGHT);
-        if card.status != Status::Up {
+        if card.status != ProcessStatus::Up {
             ink = card.role_ink();
         } else if state.is_bar() {
             // The state is a progress bar. Its end would cut through the text, so the bar is drawn below the text.
@@ -216,7 +216,7 @@ pub(super) fn place_blank(canvas: &mut Canvas<'_>, card: &Card, rect: Rect, radi
     let mark = canvas.mark(card.id);
     let emphasis = if mark.is_some() { Emphasis::Strong } else { Emphasis::Plain };
     item.shapes.push(border(&Card { emphasis, ..card.clone() }, local, radius, mark.or(fill)));
-    if card.status == Status::Crashed {
+    if card.status == ProcessStatus::Crashed {
         item.shapes.extend(circled_cross(local.expanded(-space::XS).corner(), symbol::ARROWHEAD, 1.0));
     }
     item

@@ -6,13 +6,13 @@
 use super::colours::Colours;
 use super::writer::{Attributes, Drawing, PathPoint, Svg, Tenths};
 use crate::export::wording::Wording;
-use consistory_kernel::Time;
+use consistory_kernel::{ProcessStatus, Time};
 use consistory_scene::chart::Rendering;
 use consistory_scene::figure::schematic::Schematic;
 use consistory_scene::figure::{
     self, Face, Focus, Ink, Item, Layout, Mark, MessageLayer, Shape, Sprite, TextLine, Track,
 };
-use consistory_scene::{Card, Fate, Flight, Scene, Status, Tone, sort, text};
+use consistory_scene::{Card, Fate, Flight, Scene, Tone, sort, text};
 use std::fmt::Display;
 
 /// A dummy translator, for pictures whose texts are already translated.
@@ -153,10 +153,10 @@ pub(super) fn summary(card: &Card, wording: &Wording<'_>) -> String {
 pub(super) fn draw_face(drawing: &mut Drawing<'_>, face: &Face, scene: &Scene, now: Time, focus: &Focus) {
     let card = scene.card(face.id);
     let class = match card.map(|card| card.status) {
-        Some(Status::Up) => "card",
-        Some(Status::Crashed) => "card crashed",
-        Some(Status::Paused) => "card paused",
-        Some(Status::Absent) => "card absent",
+        Some(ProcessStatus::Up) => "card",
+        Some(ProcessStatus::Crashed) => "card crashed",
+        Some(ProcessStatus::Paused) => "card paused",
+        Some(ProcessStatus::Absent) => "card absent",
         None => "client",
     };
     let title = card.map_or_else(|| (drawing.wording.name)(face.id), |card| summary(card, drawing.wording));

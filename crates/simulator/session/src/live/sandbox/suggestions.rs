@@ -4,7 +4,7 @@ use crate::api::{EditCommand, Session};
 use crate::live::LiveRun;
 use crate::views::feed::protocol_statement_text;
 use consistory_kernel::{Edit, OperationStage, ProcessId, ProcessStatus, Set, StepId};
-use consistory_scene::{Card, Emphasis, Status, Text, sort, text};
+use consistory_scene::{Card, Emphasis, Text, sort, text};
 
 /// The value in the examples of operations on sets and texts, and those that follow it.
 const ITEMS: [&str; 6] = ["milk", "eggs", "tea", "rice", "salt", "jam"];
@@ -81,14 +81,14 @@ impl LiveRun {
         let scene = self.scene();
         // The scene gives a leader's card strong emphasis, and a candidate's card tentative emphasis.
         let running_card =
-            |emphasis| scene.cards.iter().find(|card| card.emphasis == emphasis && card.status == Status::Up);
+            |emphasis| scene.cards.iter().find(|card| card.emphasis == emphasis && card.status == ProcessStatus::Up);
         let leader = running_card(Emphasis::Strong).or_else(|| running_card(Emphasis::Tentative))?;
-        let mut members: Vec<&Card> = scene.cards.iter().filter(|card| card.status != Status::Absent).collect();
+        let mut members: Vec<&Card> = scene.cards.iter().filter(|card| card.status != ProcessStatus::Absent).collect();
         // Sort the nodes in the order in which they join the minority: the leader, stopped nodes, running nodes.
         // Within each group, the ids above the leader's id come first. In the key, `false` sorts before `true`.
         sort::by_key(&mut members, |card| {
             let is_follower = card.id != leader.id;
-            let is_running = card.status == Status::Up;
+            let is_running = card.status == ProcessStatus::Up;
             let has_lower_id = card.id < leader.id;
             (is_follower, is_running, has_lower_id)
         });

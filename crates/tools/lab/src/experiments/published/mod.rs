@@ -8,10 +8,10 @@ pub use definitions::PUBLICATIONS;
 pub(crate) use reproduction::Reproduction;
 
 use crate::Sample;
+use crate::experiments::Address;
 use crate::experiments::address::choose;
 use crate::experiments::command::command;
 use crate::experiments::report::float;
-use crate::experiments::{Address, Tool};
 use consistory_session::{SessionError, Source};
 
 /// A table of published values, and the sweep that reproduces each of its rows.
@@ -86,11 +86,6 @@ impl Statistic {
 }
 
 impl Publication {
-    /// Returns its address in the page.
-    pub fn address(&self) -> Address {
-        Address::new(Tool::Published).with("id", [self.id])
-    }
-
     /// Returns the experiment that an address names. Its link may have taken the punctuation of a sentence along.
     pub fn at(address: &Address) -> Result<&'static Self, SessionError> {
         let id = address.get("id").trim_end_matches(|character: char| !character.is_ascii_alphanumeric());

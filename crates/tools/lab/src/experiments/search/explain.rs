@@ -2,7 +2,8 @@
 
 use crate::experiments::explanation::{Ending, Explanation, property_name, seek_last_step};
 use crate::experiments::goals::{TWO_LEADERS, goal_name};
-use consistory_scene::{Arg, Emphasis, Status, Text, text};
+use consistory_kernel::ProcessStatus;
+use consistory_scene::{Arg, Emphasis, Text, text};
 use consistory_session::words::args::{list, nested};
 use consistory_session::{LiveRun, Session};
 
@@ -64,6 +65,7 @@ fn goal_ending(run: &mut LiveRun, goals: &[String], goals_met: Text) -> Ending {
 /// `Emphasis::Strong`, and the card's badge shows the term.
 fn leaders(run: &LiveRun) -> Option<Text> {
     let scene = run.scene();
-    let leaders = scene.cards.iter().filter(|card| card.emphasis == Emphasis::Strong && card.status != Status::Crashed);
+    let leaders =
+        scene.cards.iter().filter(|card| card.emphasis == Emphasis::Strong && card.status != ProcessStatus::Crashed);
     list(leaders.map(|card| text!("lab.why.leader", node = card.id, badge = card.badge.clone())))
 }

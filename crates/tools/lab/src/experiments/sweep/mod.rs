@@ -15,13 +15,12 @@ use crate::experiments::{
 };
 use crate::{Axis, EqualRows, Grid, Indicator, SweptMetric, open_seed, run_seed};
 use charts::{Chart, Charts};
-use consistory_kernel::{Moment, Time};
+use consistory_kernel::{Moment, ParameterKind, Time};
 use consistory_protocol_api::notation::duration_text;
 use consistory_scene::{Arg, Text, text};
 use consistory_session::words::args::{count, nested, plain};
 use consistory_session::{
-    Command, ErrorMessage, LiveRun, Opened, Overrides, ParameterInfo, ParameterType, Session, SessionError, Source,
-    open_run, scenario,
+    Command, ErrorMessage, LiveRun, Opened, Overrides, ParameterInfo, Session, SessionError, Source, open_run, scenario,
 };
 use samples::{Sample, Samples};
 use std::ops::RangeInclusive;
@@ -314,7 +313,7 @@ fn names(axis: &Axis, parameters: &[ParameterInfo]) -> (Text, Vec<Text>) {
     }
     let parameter = parameters.iter().find(|parameter| parameter.name == axis.name());
     let choices = match parameter.map(|parameter| &parameter.kind) {
-        Some(ParameterType::Choice { choices }) => *choices,
+        Some(ParameterKind::Choice(choices)) => *choices,
         _ => &[],
     };
     let name = |value: &String| {

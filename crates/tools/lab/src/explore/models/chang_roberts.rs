@@ -44,7 +44,8 @@ const STATE: u32 = 3;
 #[derive(Clone, Copy, Debug)]
 pub struct ChangRoberts {
     nodes: u32,
-    mutant: Option<Mutant>,
+    /// The deliberate bug, if there is one.
+    pub mutant: Option<Mutant>,
 }
 
 /// A deliberate bug.
@@ -106,12 +107,6 @@ impl ChangRoberts {
     pub fn new(nodes: u32) -> Self {
         assert!((1..=NODES_MAX).contains(&nodes), "an inbox has eight bits");
         Self { nodes, mutant: None }
-    }
-
-    /// Returns this model with a mutant enabled.
-    #[must_use]
-    pub fn mutated(self, mutant: Mutant) -> Self {
-        Self { mutant: Some(mutant), ..self }
     }
 
     fn next(self, node: u32) -> u32 {

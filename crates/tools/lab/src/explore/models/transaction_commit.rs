@@ -48,8 +48,10 @@ pub(super) const STATE_NAMES: [&str; 4] = ["working", "prepared", "committed", "
 #[derive(Clone, Copy, Debug)]
 pub struct TransactionCommit {
     resource_managers: u32,
-    has_symmetry: bool,
-    mutant: Option<Mutant>,
+    /// Whether states that differ only in the order of the resource managers count as one.
+    pub has_symmetry: bool,
+    /// The deliberate bug, if there is one.
+    pub mutant: Option<Mutant>,
 }
 
 /// A deliberate bug.
@@ -79,18 +81,6 @@ impl TransactionCommit {
     pub fn new(resource_managers: u32) -> Self {
         assert!((1..=RESOURCE_MANAGERS_MAX).contains(&resource_managers), "a state has two bits for each");
         Self { resource_managers, has_symmetry: false, mutant: None }
-    }
-
-    /// Returns this model with symmetry reduction over resource managers.
-    #[must_use]
-    pub fn symmetric(self) -> Self {
-        Self { has_symmetry: true, ..self }
-    }
-
-    /// Returns this model with a mutant enabled.
-    #[must_use]
-    pub fn mutated(self, mutant: Mutant) -> Self {
-        Self { mutant: Some(mutant), ..self }
     }
 
     /// Returns a mask of the lowest bit of each resource manager's state.

@@ -52,8 +52,10 @@ const ABORT_SENT: u64 = 8 << TM;
 #[derive(Clone, Copy, Debug)]
 pub struct TwoPhase {
     resource_managers: u32,
-    has_symmetry: bool,
-    mutant: Option<Mutant>,
+    /// Whether states that differ only in the order of the resource managers count as one.
+    pub has_symmetry: bool,
+    /// The deliberate bug, if there is one.
+    pub mutant: Option<Mutant>,
 }
 
 /// A deliberate bug.
@@ -91,18 +93,6 @@ impl TwoPhase {
     pub fn new(resource_managers: u32) -> Self {
         assert!((1..=RESOURCE_MANAGERS_MAX).contains(&resource_managers), "a state has four bits for each");
         Self { resource_managers, has_symmetry: false, mutant: None }
-    }
-
-    /// Returns this model with symmetry reduction over resource managers.
-    #[must_use]
-    pub fn symmetric(self) -> Self {
-        Self { has_symmetry: true, ..self }
-    }
-
-    /// Returns this model with a mutant enabled.
-    #[must_use]
-    pub fn mutated(self, mutant: Mutant) -> Self {
-        Self { mutant: Some(mutant), ..self }
     }
 
     /// Returns a mask of each resource manager's lowest bit.

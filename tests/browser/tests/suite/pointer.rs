@@ -8,6 +8,7 @@ pub(crate) fn works_with_a_pointer(engine: Engine) {
     let page = Page::open(&browser, &format!("{}?lang=en&stops=0#/p/raft", site.address()));
     assert!(page.is_playing(), "the page opens straight into a live run");
     browser.select("Speed", "1/10×");
+    browser.wait_for_element(".next-request"); // Its arrival can wrap the toolbar, which moves the cards.
 
     let first = page.wait_for_leader_except(&[]);
     page.click_on_card(&first, "Crash");

@@ -2,6 +2,7 @@
 
 use crate::i18n::text_width;
 use crate::ui::hooks::{Watch, use_store};
+use consistory_kernel::AnyWorld;
 use consistory_scene::text;
 use consistory_session::{LiveRun, Topics};
 use yew::prelude::*;
@@ -15,7 +16,9 @@ pub(crate) fn NextRequest() -> Html {
     let store = &use_store(Watch::topics(Topics::FEED));
     let counters = store.read(|session| session.counters());
     let ended = counters.operations_ok + counters.operations_failed + counters.operations_unknown;
-    let request = use_memo((store.version(), ended), |_| store.read_run(LiveRun::next_request).flatten());
+    let statuses = |world: &AnyWorld| world.process_ids().map(|id| Some(world.process(id)?.status)).collect::<Vec<_>>();
+    let state = (store.version(), ended, store.read_run(|run| statuses(run.timeline().world())));
+    let request = use_memo(state, |_| store.read_run(LiveRun::next_request).flatten());
     let Some(request) = &*request else { return Html::default() };
     let label = store.text(&request.label);
     let name = store.text(&text!("request.next", request = request.label.clone()));

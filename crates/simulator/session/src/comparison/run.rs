@@ -10,9 +10,8 @@ use crate::api::{
 use crate::links::address::query_text;
 use crate::links::codec::{Codec, encode_comparison};
 use crate::links::payload::ViewState;
-use crate::scenario::CustomText;
-use crate::scenario::SettingNotice;
 use crate::scenario::slices::complete;
+use crate::scenario::{CustomText, SettingNotice};
 use crate::views::halt::Halt;
 use consistory_kernel::{Digest, StepId, Time};
 use consistory_protocol_api::notation::duration_text;

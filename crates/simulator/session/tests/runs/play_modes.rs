@@ -103,6 +103,7 @@ fn the_next_statement_goes_to_a_running_node() {
     let run = open_text("protocol clocks\nset clients=0 scripted=on\ncrash n1\n");
     let command = run.next_request().expect("the protocol has statements").command;
     assert!(matches!(&command, EditCommand::Statement(text) if text == "event n2"), "{command:?}");
+    assert!(open_text("protocol map-reduce\ncrash m\n").next_request().is_none(), "only the master takes jobs");
 }
 
 #[test]

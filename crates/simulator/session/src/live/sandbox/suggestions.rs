@@ -22,7 +22,7 @@ pub struct Suggestion {
 
 impl LiveRun {
     /// Proposes the next request: one that changes data, from a client that is not waiting. A protocol without clients
-    /// gets the first of its own statements.
+    /// gets the first of its own statements, if that is possible now.
     pub fn next_request(&self) -> Option<Suggestion> {
         let (spec, world) = (self.setup.spec, self.timeline.world());
         let is_present = |id: &ProcessId| world.process(*id).is_some_and(|process| process.status == ProcessStatus::Up);
@@ -33,8 +33,9 @@ impl LiveRun {
             // An example names the first node, which may be down.
             let running = (0..world.node_count()).map(ProcessId).find(is_present)?;
             let statement = example.replacen(" n1", &format!(" {}", self.setup.names().name(running)), 1);
-            let label = protocol_statement_text(spec, &statement);
-            return Some(Suggestion { label, command: EditCommand::Statement(statement) });
+            let (label, command) = (protocol_statement_text(spec, &statement), EditCommand::Statement(statement));
+            world.check(self.edits_of(command.clone()).ok()?.first()?).ok()?;
+            return Some(Suggestion { label, command });
         };
         // The label of a write, `x = 3`, has no verb.
         let label = match operation.split(' ').collect::<Vec<_>>()[..] {

@@ -203,17 +203,17 @@ pub(crate) fn a_pasted_script_is_corrected_and_tried_in_all_orders(engine: Engin
 
 pub(crate) fn a_long_script_can_be_changed_while_it_runs(engine: Engine) {
     // The second click comes before the first change has run. Returns whether the editor was busy then.
-    const REMOVE_TWO: &str = "const [done] = arguments;
+    const REMOVE_TWO: &str = "const [done] = arguments, editor = document.querySelector('.script');
         const removeLast = () => document.querySelector('.script-line:last-child .script-tools > :last-child').click();
-        removeLast();
-        setTimeout(() => { done(!!document.querySelector('.script[aria-busy]')); removeLast(); });";
+        const goOn = (_, observer) => { observer.disconnect(); done(editor.ariaBusy === 'true'); removeLast(); };
+        new MutationObserver(goOn).observe(editor, { attributeFilter: ['aria-busy'] });
+        removeLast();";
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/isolation/two-terminals", site.address()));
     let rows: Vec<_> = (1..=500).map(|id| format!("({id},0)")).collect();
     let table = format!("CREATE TABLE a (id int PRIMARY KEY, n int); INSERT INTO a VALUES {};", rows.join(","));
     let script = [table, "\nT1: UPDATE a SET n=n+1; SELECT sum(n) FROM a;".repeat(15)].concat();
-    browser.wait_for_element(".prompt textarea");
     browser.call_on(".prompt textarea", "focus()");
     browser.execute("document.execCommand('insertText', false, arguments[0])", &[script.into()]);
     browser.press_key(&Key::Enter);
@@ -247,6 +247,7 @@ pub(crate) fn a_long_run_is_replayed_over_several_frames(engine: Engine) {
     page.open_scenario("protocol raft\nset nodes=9\nworkload c1 write=1 think=100ms\nrun 300s\ncursor 1s");
     page.click_on_card("n2", "Crash");
     browser.execute_async(GO_ON, &[]);
+    browser.execute("performance.now = () => 10 * Date.now()", &[]); // Any machine now needs many frames.
     let shown_ms = browser.execute_async(REMOVE, &[]).as_u64().expect("a time");
     assert!(shown_ms < 200_000, "{shown_ms} ms were replayed at once");
     page.wait_for_position("the same time", |position| position.time_us >= 200_000_000);

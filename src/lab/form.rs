@@ -2,7 +2,7 @@
 
 use crate::browser::focus;
 use crate::store::Store;
-use crate::ui::form::input_value;
+use crate::ui::form::{input_value, with_text};
 use crate::ui::icons::{Icon, icon_button};
 use crate::ui::menu::{MenuButton, menu, menu_group, menu_item};
 use consistory_lab::experiments::{Address, Choice};
@@ -36,12 +36,12 @@ impl Form<'_> {
 
     /// Renders the text box of a field. `if_empty` is the key of the placeholder, which says what an empty field means.
     pub(super) fn text(&self, label: &'static str, field: &'static str, if_empty: Option<&'static str>) -> Html {
-        let value = self.address.get(field).to_owned();
-        let placeholder = if_empty.map(|key| self.store.word(key));
+        let value = self.address.get(field);
+        let placeholder = if_empty.map_or_else(|| value.to_owned(), |key| self.store.word(key));
         let input = html! {
-            <input id={element_id(field)} class="input" {value} {placeholder} autocapitalize="none" autocomplete="off" onchange={self.set(field)} />
+            <input id={element_id(field)} class="input" {placeholder} autocapitalize="none" autocomplete="off" onchange={self.set(field)} />
         };
-        self.labelled(label, field, input)
+        self.labelled(label, field, with_text(value, input))
     }
 
     /// Renders the list of a field.
@@ -127,9 +127,10 @@ impl Form<'_> {
 
     /// Renders a text box within an item.
     pub(super) fn item_text(&self, label: &'static str, value: &str, on_edit: &Callback<String>) -> Html {
-        let value = value.to_owned();
-        let onchange = on_edit.reform(|event| input_value(&event));
-        html! { <input class="input" aria-label={self.store.word(label)} {value} autocapitalize="none" spellcheck="false" {onchange} /> }
+        let (label, onchange) = (self.store.word(label), on_edit.reform(|event| input_value(&event)));
+        let field =
+            html! { <input class="input" aria-label={label} autocapitalize="none" spellcheck="false" {onchange} /> };
+        with_text(value, field)
     }
 }
 

@@ -1,6 +1,7 @@
 //! The form of a sweep.
 
 use super::form::{Form, Items};
+use crate::ui::form::with_text;
 use consistory_lab::experiments::{Choice, Subject};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -17,11 +18,10 @@ pub(super) fn fields(form: &Form<'_>, subject: &Subject) -> Html {
         let name = known.map_or_else(|| (*id).to_owned(), |(parameter, _)| form.store.text(&parameter.name));
         let id = (*id).to_owned();
         let read = move |event: Event| format!("{id}={}", event.target_unchecked_into::<HtmlTextAreaElement>().value());
-        let value = (*values).to_owned();
         let onchange = form.replace("vary", index).reform(read);
         let label = form.store.word("lab.field.values");
-        let field = html! { <textarea class="input" rows="2" aria-label={label} {value} autocapitalize="none" spellcheck="false" {onchange} /> };
-        form.item("vary", index, name, field)
+        let field = html! { <textarea class="input" rows="2" aria-label={label} autocapitalize="none" spellcheck="false" {onchange} /> };
+        form.item("vary", index, name, with_text(values, field))
     };
     let others = parameters.iter().filter(|(parameter, _)| varied.iter().all(|(id, _)| parameter.id != *id));
     let others = others.map(|(Choice { id, name, .. }, values)| Choice::new(format!("{id}={values}"), name.clone()));

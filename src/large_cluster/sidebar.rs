@@ -5,11 +5,9 @@ use crate::cluster::mark;
 use crate::i18n::number;
 use crate::store::Store;
 use crate::ui::elements::tone_class;
-use crate::ui::form::{input_value, labelled_choices};
+use crate::ui::form::{input_value, labelled_choices, with_text};
 use crate::ui::hooks::state_setter;
 use consistory_scene::{LargeCluster, NodeGlyph, NodeStyle, Scene};
-use wasm_bindgen::JsCast;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// Renders the symbol and node count of each look.
@@ -43,15 +41,6 @@ pub(super) fn aspects(store: &Store, chosen: &UseStateHandle<usize>) -> Html {
     html! { <div class="crowd-find">{ field }</div> }
 }
 
-/// The element id of the field that selects a node by name.
-const FIND_ID: &str = "crowd-find";
-
-/// Returns the text in that field, if it has the focus.
-fn typed_name() -> Option<String> {
-    let field = gloo::utils::document().active_element().filter(|element| element.id() == FIND_ID)?;
-    field.dyn_ref::<HtmlInputElement>().map(HtmlInputElement::value)
-}
-
 /// Renders the field that selects a node by name.
 pub(super) fn find(store: &Store) -> Html {
     let onchange = store.callback(move |store, event: Event| {
@@ -59,12 +48,11 @@ pub(super) fn find(store: &Store) -> Html {
         let (names, name) = (store.read(|session| session.names()), name.trim().to_lowercase());
         select(store, names.parse(0, &name).or_else(|| names.parse(0, &format!("n{name}"))));
     });
-    // Yew restores the field's value at every render, which would erase a name while it is being typed.
-    let value = typed_name().or_else(|| selected(store).map(|id| store.process_name(id))).unwrap_or_default();
+    let value = selected(store).map(|id| store.process_name(id)).unwrap_or_default();
     html! {
         <label class="crowd-find">
             { store.word("crowd.find") }
-            <input id={FIND_ID} class="input" type="text" size="7" autocomplete="off" placeholder="n1" ~value={value} {onchange} />
+            { with_text(&value, html! { <input class="input" type="text" size="7" autocomplete="off" placeholder="n1" {onchange} /> }) }
         </label>
     }
 }

@@ -64,6 +64,14 @@ pub(crate) fn labelled_choices(
     html! { <>{ label(store, "", id, title) }{ choices(Some(id.to_owned()), None, list, chosen, onchange) }</> }
 }
 
+/// Gives its text to a field that reports only `change`. With `value`, every render would erase what is being typed.
+pub(crate) fn with_text(text: &str, mut field: Html) -> Html {
+    if let Html::VTag(tag) = &mut field {
+        std::rc::Rc::make_mut(tag).add_property("value", text);
+    }
+    field
+}
+
 /// Returns the `keydown` handler of a field that is submitted with Enter.
 pub(crate) fn on_enter(submit: Callback<()>) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {

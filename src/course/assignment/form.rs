@@ -7,7 +7,7 @@ use crate::course::markup::word_link;
 use crate::course::{assign, current_address};
 use crate::store::Store;
 use crate::ui::elements::button;
-use crate::ui::form::{input_value, is_checked, label, on_enter};
+use crate::ui::form::{input_value, is_checked, label, on_enter, with_text};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_course::{Address, Assignment, CourseEntry, Document, Origin, Path, Quiz, Rule};
 use consistory_grading::unwrapped;
@@ -55,7 +55,7 @@ pub(crate) fn AssignmentForm() -> Html {
             <div class="copy">
                 { label(store, "copy-label", "course-title", "course.assignment.title") }
                 <div class="copy-line">
-                    <input id="course-title" class="input" maxlength={Assignment::TITLE_MAX.to_string()} value={assignment.title.clone()} onchange={rename} />
+                    { with_text(&assignment.title, html! { <input id="course-title" class="input" maxlength={Assignment::TITLE_MAX.to_string()} onchange={rename} /> }) }
                 </div>
             </div>
             <h2>{ store.word("course.assignment.select") }</h2>

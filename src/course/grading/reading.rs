@@ -5,7 +5,7 @@ use super::job::{Choices, Input};
 use crate::course::markup::choice_field;
 use crate::store::Store;
 use crate::ui::elements::button;
-use crate::ui::form::{input_value, is_checked, switch_with};
+use crate::ui::form::{input_value, is_checked, switch_with, with_text};
 use crate::ui::hooks::state_updater;
 use consistory_grading::report::Row;
 use consistory_grading::spreadsheet::Sheet;
@@ -122,7 +122,7 @@ fn student_pattern(store: &Store, input: &InputHandle) -> Html {
         <>
             <label class="course-field">
                 { store.word("course.grading.pattern") }
-                <input class="input" spellcheck="false" placeholder="{id}_*" {value} {onchange} />
+                { with_text(&value, html! { <input class="input" spellcheck="false" placeholder="{id}_*" {onchange} /> }) }
             </label>
             <p class="note">{ store.word("course.grading.pattern-says") }</p>
         </>

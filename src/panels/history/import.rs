@@ -7,7 +7,7 @@ use crate::browser::{files, focus};
 use crate::i18n;
 use crate::store::Store;
 use crate::ui::elements::button;
-use crate::ui::form::{Choice, input_value, is_checked, label, labelled_choices, switch_with};
+use crate::ui::form::{Choice, input_value, is_checked, label, labelled_choices, switch_with, with_text};
 use crate::ui::hooks::state_setter;
 use consistory_scene::{Arg, Text, text};
 use consistory_session::SessionError;
@@ -130,7 +130,7 @@ impl Import {
             <div class="own-questions">
                 { labelled_choices(store, ["own-subject", "own.about"], list, &parsed.input_file.subject, subject) }
                 { label(store, "", "own-initial", "own.initial") }
-                <input id="own-initial" class="input" value={parsed.input_file.initial.clone()} onchange={initial} />
+                { with_text(&parsed.input_file.initial, html! { <input id="own-initial" class="input" onchange={initial} /> }) }
                 if has_eventual {
                     { switch_with(store, Some("own-final"), "own.final", checked, onchange) }
                 }

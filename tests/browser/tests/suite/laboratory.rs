@@ -1,5 +1,6 @@
 //! The laboratory: sweeps, searches and futures, in workers and on the main thread.
 
+use crate::widgets::wait_for_condition;
 use consistory_browser_tests::{
     Browser, Downloads, Engine, Key, Page, accessibility_violations, layout_problems, sites, untranslated,
 };
@@ -91,20 +92,23 @@ pub(crate) fn sweep_is_stopped_opened_and_exported(engine: Engine) {
     page.command("Laboratory");
     browser.click("button", "Vary a parameter…");
     browser.click("button", "Election timeout");
-    browser.fill("Seeds", "1..3");
-    let choose = "const list = document.querySelector('#lab-run');
-        list.value = arguments[0];
-        list.dispatchEvent(new Event('change', { bubbles: true }));";
+    let choose = "const field = document.getElementById(arguments[0]);
+        field.value = arguments[1];
+        field.dispatchEvent(new Event('change', { bubbles: true }));";
     let wait_for_command = |start: &str| {
         let read = "return document.querySelector('.lab-results textarea')?.value ?? ''";
         browser.wait_until(start, || browser.execute(read, &[]).as_str()?.starts_with(start).then_some(()));
     };
+    browser.fill("Seeds", "1..3");
+    // This renders the form again, which must not erase the text that is being typed.
+    browser.execute(choose, &[json!("lab-until"), json!("2s")]);
+    wait_for_condition(&browser, "location.hash.includes('until=2s')");
     browser.press_key(&Key::Tab);
     wait_for_command("consistory sweep raft/start --seeds 1..3");
-    browser.execute(choose, &[json!("#/p/raft/tour")]);
+    browser.execute(choose, &[json!("lab-run"), json!("#/p/raft/tour")]);
     wait_for_command("consistory sweep raft/tour");
     assert!(!table(&browser).is_empty() && text(&browser, ".lab-results").contains("forces a timeout at 20"));
-    browser.execute(choose, &[json!("#/p/raft/start")]);
+    browser.execute(choose, &[json!("lab-run"), json!("#/p/raft/start")]);
     wait_for_command("consistory sweep raft/start");
     browser.fill("Seeds", "1..900000");
     browser.press_key(&Key::Tab);

@@ -36,7 +36,7 @@ pub(crate) const BOARD_TITLE: Option<&str> = Some("dht.held");
 pub(crate) const CAVEAT: Option<&str> = Some("dht.beyond");
 /// The scenario commands that both protocols support, with the translation keys of their descriptions.
 pub(crate) const ORDERS: &[(&str, &str)] =
-    &[("lookups 2000", "dht.order.lookups"), ("lookup n2 54", "dht.order.lookup")];
+    &[("lookups 1", "dht.order.lookups"), ("lookups 2000", "dht.order.lookups"), ("lookup n2 54", "dht.order.lookup")];
 /// The node markers in the large-cluster view.
 pub(crate) const LOOKS: &[NodeStyle] = &[
     NodeStyle { says: "dht.role.member", tone: Tone::Muted, sign: NodeGlyph::Point },

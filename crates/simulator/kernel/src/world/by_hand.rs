@@ -12,8 +12,14 @@ use crate::{Fate, Fault, Flight, Latency, LossCause, PlayMode, ProcessId, Proces
 pub(crate) struct HandEvents {
     /// The timers, workloads, random faults and flapping links, in the order in which they are due.
     suspended: Vec<Scheduled>,
-    /// The events that may happen.
+    /// The events that may happen, sorted by sequence number, because one statement can choose thousands.
     chosen: Vec<Scheduled>,
+}
+
+impl HandEvents {
+    fn choose(&mut self, entry: Scheduled) {
+        self.chosen.insert(self.chosen.partition_point(|other| other.sequence < entry.sequence), entry);
+    }
 }
 
 /// A timer of a node or a client that waits for [`Edit::Fire`](crate::Edit::Fire).
@@ -137,20 +143,23 @@ impl AnyWorld {
     /// Lets an event in the queue happen although the run is played by hand.
     pub(super) fn choose(&mut self, entry: Scheduled) {
         if let Some(events) = &mut self.core.by_hand {
-            events.chosen.push(entry);
+            events.choose(entry);
         }
     }
 
     /// Takes the events that have not been chosen out of the queue.
     pub(super) fn suspend_events(&mut self) {
         let Some(mut events) = self.core.by_hand.take() else { return };
-        let is_chosen = |entry: Scheduled| events.chosen.iter().any(|chosen| chosen.sequence == entry.sequence);
+        let is_chosen =
+            |entry: Scheduled| events.chosen.binary_search_by_key(&entry.sequence, |it| it.sequence).is_ok();
         let mut taken = self.core.queue.take(|entry| !matches!(entry.kind, EventKind::Written(_)) && !is_chosen(entry));
         taken.retain(|entry| !self.is_stale(*entry));
         taken.sort_unstable();
         for entry in taken {
             match entry.kind {
-                EventKind::Flight(slot) => events.chosen.extend(self.hold_or_lose(slot, entry)),
+                EventKind::Flight(slot) => {
+                    self.hold_or_lose(slot, entry).into_iter().for_each(|loss| events.choose(loss))
+                }
                 _ => events.suspended.push(entry),
             }
         }

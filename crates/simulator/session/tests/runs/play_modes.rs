@@ -107,6 +107,14 @@ fn the_next_statement_goes_to_a_running_node() {
 }
 
 #[test]
+fn a_hash_table_without_clients_proposes_one_lookup() {
+    for protocol in ["chord", "kademlia"] {
+        let request = open_text(&format!("protocol {protocol}\nset clients=0\n")).next_request();
+        assert!(matches!(request.unwrap().command, EditCommand::Statement(text) if text == "lookups 1"), "{protocol}");
+    }
+}
+
+#[test]
 fn by_hand_no_message_is_offered_that_would_arrive_after_the_time_limit() {
     let sent_at = |time: &str| {
         let script = "protocol clocks\nset clients=0 scripted=on latency=const:10ms";

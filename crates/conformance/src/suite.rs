@@ -4,7 +4,11 @@ use consistory_protocol_api::AnySpec;
 use consistory_protocol_api::testing::WITHOUT_PROTOCOLS;
 use consistory_session::add_protocol;
 use consistory_session::export::svg::Colours;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
+use std::sync::Mutex;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::thread;
 
 /// A protocol under test, with the information that the checks need besides its spec.
 pub struct Suite {
@@ -56,14 +60,18 @@ impl Pictures {
     }
 }
 
-/// Runs a check on each suite, and fails with all the defects that it returns.
+/// Runs a check on each suite, using all cores, and fails with all the defects that it returns.
 #[track_caller]
 pub fn run(suites: &[Suite], check: fn(&Suite) -> Vec<String>) {
-    let mut report = Vec::new();
-    for suite in suites {
-        // If a protocol panics, this line tells the reader of the test's output which protocol it was.
-        println!("checking {}", suite.spec.id);
-        report.extend(check(suite).iter().map(|defect| format!("{}: {defect}", suite.spec.id)));
-    }
+    let (taken, report) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
+    let work = || {
+        while let Some(suite) = suites.get(taken.fetch_add(1, Ordering::Relaxed)) {
+            let defects = catch_unwind(AssertUnwindSafe(|| check(suite))).unwrap_or(vec!["panicked".to_owned()]);
+            report.lock().unwrap().extend(defects.iter().map(|defect| format!("{}: {defect}", suite.spec.id)));
+        }
+    };
+    let cores = thread::available_parallelism().map_or(1, usize::from);
+    thread::scope(|scope| (0..cores).for_each(|_| _ = scope.spawn(work)));
+    let report = report.into_inner().unwrap();
     assert!(report.is_empty(), "{}", report.join("\n"));
 }

@@ -93,7 +93,7 @@ mod tests {
         for target in [SCENARIO, LINK, HISTORY, SPREADSHEET, LESSON, SQL, WORKBOOK] {
             let seeds = (target.seeds)();
             assert!(!seeds.is_empty(), "{}", target.name);
-            for seed in consistory_sampling::of(seeds) {
+            for seed in seeds {
                 assert!(target.check(&seed), "{}: {}", target.name, String::from_utf8_lossy(&seed));
             }
             assert!(!target.check(b"\x01\x00\xff"), "{}", target.name);

@@ -51,7 +51,7 @@ pub(crate) fn seeds() -> Vec<Vec<u8>> {
          INSERT INTO j (u) VALUES ('a'), (NULL);\nT1: BEGIN; SELECT * FROM j WHERE n < 2 ORDER BY id DESC LIMIT 1 FOR UPDATE SKIP LOCKED;\n\
          T2: INSERT INTO j (u) VALUES ('a') ON DUPLICATE KEY UPDATE n = n / 3;\nT1: UPDATE j SET id = 7 WHERE u IS NULL RETURNING n;\n",
         "| Session 1 | Session 2 |\n|---|---|\n| BEGIN; | |\n| | DELETE FROM t WHERE k = 'x'; |\n",
-        "mysql> begin; -- T1\nQuery OK, 0 rows affected (0.00 sec)\n\nmysql> select *\n    -> from t;\n+---+\n| k |\n+---+\n",
+        "mysql> begin; -- T1\nQuery OK, 0 rows affected (0.00 sec)\n\nmysql> select *\n    -> from t; -- T1\n+---+\n| k |\n+---+\n",
     ];
     scripts.map(Vec::from).into()
 }

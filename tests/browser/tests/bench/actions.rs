@@ -56,7 +56,7 @@ const PAGES: [&str; 7] = [
 type Action = fn(&Page<'_>, &Browser);
 
 /// In this order, each action finds the controls that it needs.
-const ACTIONS: [(&str, Action); 13] = [
+const ACTIONS: [(&str, Action); 15] = [
     ("go to the end", |_, browser| {
         browser.focus("slider", TIMELINE);
         browser.press_key(&Key::End);
@@ -71,16 +71,33 @@ const ACTIONS: [(&str, Action); 13] = [
     ("ask why", |_, browser| browser.click("button", "Why?")),
     ("go beyond the end", |_, browser| browser.drag_along("slider", TIMELINE, [0.98, 0.99])),
     ("remove the crash", |_, browser| browser.click("button", "Remove crash n2")),
+    ("jump forward", |_, browser| jump_forward(browser)),
+    ("change the seed", |page, browser| {
+        page.show_panel("Parameters");
+        browser.click("button", "New seed");
+    }),
     ("play by hand", |_, browser| browser.click("button", "By hand")),
     ("play freely", |_, browser| browser.click("button", "Free play")),
 ];
 
+fn jump_forward(browser: &Browser) {
+    let press = "dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', shiftKey: true, bubbles: true }))";
+    browser.call_on(".scrubber", press);
+}
+
 pub(crate) fn longest_frames() {
-    let [short, long] = [6, 600].map(measure);
+    let [short, long] = [6, 600].map(median_of_three);
     println!("\n{:<32} {:>8} {:>8}   longest frame in ms; 0 is under 50", "action", "6 s", "600 s");
     for ((name, short), (_, long)) in short.into_iter().zip(long) {
         println!("{name:<32} {short:>8.0} {long:>8.0}");
     }
+}
+
+/// Each round has a new browser, so that all of them compile the code at its first use.
+fn median_of_three(seconds: u32) -> Vec<(&'static str, f64)> {
+    let [first, second, third] = [seconds; 3].map(measure);
+    let median = |(((name, a), (_, b)), (_, c)): (((_, f64), (_, f64)), (_, f64))| (name, c.clamp(a.min(b), a.max(b)));
+    first.into_iter().zip(second).zip(third).map(median).collect()
 }
 
 fn measure(seconds: u32) -> Vec<(&'static str, f64)> {
@@ -112,6 +129,13 @@ fn measure(seconds: u32) -> Vec<(&'static str, f64)> {
         record(dialog, &|| page.command(dialog));
         browser.click("button", "Close");
     }
+    for address in ["#/lab/sweep", "#/lab/find"] {
+        record(address, &|| {
+            page.set_fragment(address);
+            browser.wait_for_element(".lab-progress .button-primary");
+        });
+        browser.click("button", "Close");
+    }
     for (name, action) in changing {
         record(name, &|| action(&page, &browser));
     }
@@ -140,6 +164,10 @@ fn use_tools(page: &Page<'_>, scale: usize, record: &mut dyn FnMut(&'static str,
     });
     record("go to its end", &|| _ = browser.execute_async(programs::TIME_KEY, &[json!("End")]));
     record("crash a node of each", &|| browser.call_on("[aria-label='Actions for n2'] button", "click()"));
+    record("undo that", &|| browser.click("button", "Undo*"));
+    open("#/p/raft", ".card");
+    record("open a large cluster", &|| page.open_scenario(&format!("protocol chord\nset nodes={}", 1_000 * scale)));
+    record("jump forward in it", &|| jump_forward(browser));
     record("the checker", &|| open("#/check", "#own-file"));
     record("check a history", &|| {
         browser.execute(CHECK_HISTORY, &[json!(600 * scale)]);
@@ -168,6 +196,7 @@ fn use_tools(page: &Page<'_>, scale: usize, record: &mut dyn FnMut(&'static str,
             (page.pause().steps >= 500 * scale as u64).then_some(())
         });
     });
+    record("jump forward in its run", &|| jump_forward(browser));
     browser.click("tab", "Share");
     let link = browser.value("textbox", "Link*");
     record("the program's link", &|| open(&link[link.find('#').expect("a fragment")..], ".program-message button"));

@@ -10,7 +10,7 @@ use crate::store::listeners::Subscription;
 use crate::store::settings::{Settings, Theme, language_of};
 use crate::store::{RunRequest, Store, ViewChange};
 use consistory_kernel::{MS, Time};
-use consistory_scene::{CheckState, Text};
+use consistory_scene::{CheckState, Text, round_to_u64, to_f64};
 use consistory_session::{Command, Direction, Opened, SessionError, Topics};
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
@@ -215,9 +215,7 @@ fn parse_time(value: &JsValue) -> Option<Time> {
     /// One day. No run is longer, and every value up to it converts exactly.
     const MAX_MS: f64 = 86_400_000.0;
     let value = value.as_f64().filter(|value| (0.0..=MAX_MS).contains(value))?;
-    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "checked to lie between 0 and a day")]
-    let micros = (value * 1000.0).round() as Time;
-    Some(micros)
+    Some(round_to_u64(value * 1000.0))
 }
 
 fn state(store: &Store) -> JsValue {
@@ -236,9 +234,7 @@ fn state(store: &Store) -> JsValue {
 }
 
 fn milliseconds(time: Time) -> JsValue {
-    #[expect(clippy::cast_precision_loss, reason = "times stay far below 2^52 microseconds")]
-    let value = time as f64 / MS as f64;
-    JsValue::from_f64(value)
+    JsValue::from_f64(to_f64(time) / to_f64(MS))
 }
 
 /// The properties that have already been reported to the host.

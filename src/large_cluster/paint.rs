@@ -6,7 +6,7 @@ use crate::cluster::canvas::{Pixel, RawContext, context_of, rasterise, show_imag
 use crate::cluster::palette::Palette;
 use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
-use consistory_scene::{LargeCluster, NodeGlyph, NodeStyle};
+use consistory_scene::{LargeCluster, NodeGlyph, NodeStyle, floor_count};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
@@ -103,8 +103,8 @@ impl Painter {
     fn prepare(&mut self, cluster: &LargeCluster, grid: &Grid, pixel_ratio: f64) {
         self.painted_for = Some((*grid, pixel_ratio));
         self.looks.clone_from(&cluster.looks);
-        self.width = pixels(grid.length * pixel_ratio).max(1);
-        self.side = pixels(grid.cell() * pixel_ratio).max(1);
+        self.width = floor_count(grid.length * pixel_ratio).max(1);
+        self.side = floor_count(grid.cell() * pixel_ratio).max(1);
         let width = u32::try_from(self.width).unwrap_or(1);
         if self.canvas.width() != width {
             self.canvas.set_width(width);
@@ -139,11 +139,6 @@ impl Painter {
             self.image[into + columns.start..into + columns.end].copy_from_slice(&sprite[from..from + columns.len()]);
         }
     }
-}
-
-#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a view is a few thousand pixels wide")]
-fn pixels(length: f64) -> usize {
-    length.floor() as usize
 }
 
 /// Rasterises the symbol of a look. Returns `None` if the browser provides no pixel data.

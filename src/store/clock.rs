@@ -11,7 +11,7 @@ use super::replay::Version;
 use super::view::SPEED_FOR_LONG_RUNS;
 use super::{NoticeKind, SPEEDS, Store, ViewChange, WeakStore};
 use consistory_kernel::Time;
-use consistory_scene::Text;
+use consistory_scene::{Text, round_to_u64};
 use consistory_session::scenario::TIME_MAX;
 use consistory_session::{Command, Session, SessionError, Topics};
 use gloo::utils::window;
@@ -163,12 +163,7 @@ impl Clock {
         let (pace, limit) = self.pace.speed(store, chosen, at - last);
         let exact = real * pace + self.carry.get();
         self.carry.set(exact.fract());
-        #[expect(
-            clippy::cast_possible_truncation,
-            clippy::cast_sign_loss,
-            reason = "between 0 and FRAME_MAX_MS times the highest speed, or a wait"
-        )]
-        let elapsed = exact.floor() as Time;
+        let elapsed = round_to_u64(exact.floor());
         let target = (store.read(|session| session.now()) + elapsed).min(limit).min(TIME_MAX);
         match advance(store, target, budget.limits().simulation_ms) {
             Ok(_) => {

@@ -6,7 +6,7 @@ use super::view::SPEED_DEFAULT;
 use super::{Store, ViewChange};
 use crate::browser::url::{is_autoplay_on, param};
 use consistory_kernel::{PlayMode, StepId, Time};
-use consistory_scene::{Fate, Scene};
+use consistory_scene::{Fate, Scene, round_to_u64, to_f64};
 use consistory_session::scenario::TIME_MAX;
 use consistory_session::{Command, Session, SessionError};
 use gloo::timers::callback::Timeout;
@@ -78,25 +78,21 @@ impl FastForward {
     /// Returns the fast-forward from `now` to shortly before `next`, if the wait is too long at `speed` virtual
     /// microseconds per real millisecond.
     fn new(now: Time, next: Time, speed: f64) -> Option<Self> {
-        #[expect(clippy::cast_precision_loss, reason = "a run is far shorter than 2^52 microseconds")]
-        let wait = next.saturating_sub(now) as f64;
+        let wait = to_f64(next.saturating_sub(now));
         if wait <= IDLE_MAX_MS * speed {
             return None;
         }
         let skipped = wait - LEAD_MS * speed;
-        #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "positive and less than the wait")]
-        let until = now + skipped as Time;
+        let until = now + round_to_u64(skipped);
         Some(Self { until, speed: skipped / FAST_FORWARD_MS })
     }
 
     /// Returns the fast-forward that is needed to get from `now` to `step` within `left_ms` of real time, playing the
     /// last part at the normal `speed`. Returns `None` if the normal speed suffices.
     fn to_deadline(now: Time, step: Time, speed: f64, left_ms: f64) -> Option<Self> {
-        #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "at most seconds of playback")]
-        let until = step.saturating_sub((left_ms.clamp(0.0, ARRIVAL_MS) * speed) as Time);
+        let until = step.saturating_sub(round_to_u64(left_ms.clamp(0.0, ARRIVAL_MS) * speed));
         let fast_ms = if left_ms >= ARRIVAL_MS + 1.0 { left_ms - ARRIVAL_MS } else { CATCH_UP_MS };
-        #[expect(clippy::cast_precision_loss, reason = "a run is far shorter than 2^52 microseconds")]
-        let needed = until.saturating_sub(now) as f64 / fast_ms;
+        let needed = to_f64(until.saturating_sub(now)) / fast_ms;
         (needed > speed).then_some(Self { until, speed: needed })
     }
 }
@@ -263,8 +259,7 @@ fn leaves_time_to_read(store: &Store) -> bool {
 
 /// Returns the speed at which it takes `left_ms` of real time to get from `now` to `step`, if that is below `speed`.
 fn reading_speed(now: Time, step: Time, speed: f64, left_ms: f64) -> Option<f64> {
-    #[expect(clippy::cast_precision_loss, reason = "a run is far shorter than 2^52 microseconds")]
-    let distance = step.saturating_sub(now) as f64;
+    let distance = to_f64(step.saturating_sub(now));
     (distance > 0.0 && distance < speed * left_ms).then(|| distance / left_ms)
 }
 
@@ -356,7 +351,6 @@ mod tests {
     use consistory_kernel::{MS, Time};
 
     /// Plays to a step as the clock does, and returns the speed of each frame.
-    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "the advance is small and positive")]
     fn approach(step: Time, speed: f64, frame_ms: f64) -> Vec<f64> {
         let mut now = 0;
         let mut left_ms = super::APPROACH_MS;

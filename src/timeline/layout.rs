@@ -2,7 +2,7 @@
 //! browser.
 
 use consistory_kernel::{MS, MarkKind, Time};
-use consistory_scene::{TimelineMark, sort};
+use consistory_scene::{TimelineMark, round_to_u64, sort, to_f64};
 
 /// The minimum span of the track, which keeps the first events of a run from jumping around.
 pub(super) const SPAN_MIN: Time = 400 * MS;
@@ -68,14 +68,7 @@ pub(crate) fn percent(scaled_position: u32) -> String {
 
 /// Returns the time at a fraction (0 to 1) of the track.
 pub(crate) fn time_at(fraction: f64, span: Time) -> Time {
-    #[expect(
-        clippy::cast_precision_loss,
-        clippy::cast_possible_truncation,
-        clippy::cast_sign_loss,
-        reason = "clamped to the span, which is far below 2^52 microseconds"
-    )]
-    let time = (fraction.clamp(0.0, 1.0) * span as f64).round() as Time;
-    time
+    round_to_u64(fraction.clamp(0.0, 1.0) * to_f64(span))
 }
 
 /// Returns the step whose dot is at `time` on a track of `width` pixels, or else that time.

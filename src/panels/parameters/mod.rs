@@ -9,7 +9,7 @@ use crate::ui::elements::{button, empty};
 use crate::ui::form::input_value;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::ParameterKind;
-use consistory_scene::{Arg, Text, text};
+use consistory_scene::{Arg, Text, floor_count, text};
 use consistory_session::scenario::SettingNotice;
 use consistory_session::scenario::spelling::standard_setting;
 use consistory_session::{Choice, Command, EditCommand, ParameterInfo, SessionError, Topics, open_scenario};
@@ -36,13 +36,7 @@ fn set_parameter(store: &Store, parameter: &ParameterInfo, value: String) -> Opt
 }
 
 fn random_seed() -> String {
-    #[expect(
-        clippy::cast_possible_truncation,
-        clippy::cast_sign_loss,
-        reason = "the value is between 0 and SEED_LIMIT, and truncation is intended"
-    )]
-    let seed = (js_sys::Math::random() * SEED_LIMIT) as u32;
-    seed.to_string()
+    floor_count(js_sys::Math::random() * SEED_LIMIT).to_string()
 }
 
 fn unit(kind: ParameterKind) -> Option<&'static str> {

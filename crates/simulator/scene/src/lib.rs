@@ -53,6 +53,7 @@ pub use card::{
     StripKind, TimerArc,
 };
 pub use flight::{Fate, Flight, LegendEntry, Shape, Sign};
+pub use graphics::{as_length, floor_count, round_to_u64, to_f64};
 pub use large_cluster::{
     Bar, BarChart, ColourScheme, Curve, FeaturedPath, LARGE_CLUSTER_MIN, LargeCluster, NodeGlyph, NodeStyle, Traffic,
     grid_width,

@@ -1,16 +1,6 @@
 //! Numeric conversions, which saturate instead of overflowing.
 
-/// Converts a count or a time to `f64`.
-#[expect(clippy::cast_precision_loss, reason = "counts and times stay far below 2^52")]
-pub fn to_f64(number: u64) -> f64 {
-    number as f64
-}
-
-/// Rounds to the nearest `u64`.
-#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "the cast saturates")]
-pub fn round_to_u64(number: f64) -> u64 {
-    (number + 0.5) as u64
-}
+pub use consistory_scene::{round_to_u64, to_f64};
 
 /// Converts a count to `u32`, or returns `u32::MAX` if it does not fit.
 pub fn saturating_u32(number: impl TryInto<u32>) -> u32 {

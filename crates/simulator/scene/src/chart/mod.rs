@@ -37,6 +37,6 @@ mod tests;
 pub use data::{Axis, Mark, SERIES_MAX, Series, Style};
 pub(crate) use plane::{Plane, widest};
 pub use rendering::{Bar, Rendering};
+pub(crate) use scale::fraction;
 pub use scale::round_numbers;
-pub(crate) use scale::{as_value, fraction};
 pub use sparkline::Sparkline;

@@ -1,6 +1,7 @@
 //! [`Scale`]: the values along an axis, and the round values that get ticks.
 
 use crate::graphics::{as_length, floor_count};
+use crate::to_f64;
 
 /// The room beyond the extreme values, relative to the distance between them.
 const MARGIN: f64 = 0.03;
@@ -71,13 +72,7 @@ pub fn round_numbers() -> impl Iterator<Item = f64> {
     powers.take(power_count).flat_map(|power| [power, 2.0 * power, 5.0 * power])
 }
 
-/// Converts a time or a count to a value on a scale.
-#[expect(clippy::cast_precision_loss, reason = "the result only positions a point")]
-pub(crate) fn as_value(number: u64) -> f64 {
-    number as f64
-}
-
 /// Returns the position of `number` on a scale from 0 to `end`.
 pub(crate) fn fraction(number: u64, end: u64) -> f64 {
-    Scale { start: 0.0, end: as_value(end) }.fraction(as_value(number))
+    Scale { start: 0.0, end: to_f64(end) }.fraction(to_f64(number))
 }

@@ -1,9 +1,10 @@
 //! [`Sparkline`]: values over time, without axes.
 
-use super::{Plane, as_value};
+use super::Plane;
 use crate::Rect;
 use crate::graphics::Shape;
 use crate::layout::Point;
+use crate::to_f64;
 use consistory_kernel::Time;
 
 /// A small chart without axes. It produces the path data for an SVG element, which a page stretches to any size. Times
@@ -21,7 +22,7 @@ impl Sparkline {
     pub fn new(time_max: Time, value_max: f64) -> Self {
         // The same rectangle as `VIEW_BOX`.
         let view_box = Rect::from_top_left(0.0, 0.0, 10_000.0, 100.0);
-        Self { plane: Plane::from_origin(view_box, (as_value(time_max), value_max)) }
+        Self { plane: Plane::from_origin(view_box, (to_f64(time_max), value_max)) }
     }
 
     /// Returns the path that joins the samples by straight lines.
@@ -35,6 +36,6 @@ impl Sparkline {
     }
 
     fn points(&self, samples: impl IntoIterator<Item = (Time, impl Into<f64>)>) -> Vec<Point> {
-        samples.into_iter().map(|(time, value)| self.plane.at((as_value(time), value.into()))).collect()
+        samples.into_iter().map(|(time, value)| self.plane.at((to_f64(time), value.into()))).collect()
     }
 }

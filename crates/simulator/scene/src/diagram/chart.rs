@@ -5,10 +5,11 @@ use super::canvas::{CHARACTER, Canvas, Layer};
 use super::chip::Chip;
 use super::overlay::Stroke;
 use super::sizing::Sizing;
-use crate::chart::{Plane, as_value, widest};
+use crate::chart::{Plane, widest};
 use crate::graphics::scale::{height, line, space, symbol};
 use crate::graphics::{Align, Font, Ink, Item, Obstacles, Shape, floor_count};
 use crate::layout::Point;
+use crate::to_f64;
 use crate::{LineStyle, Plot, Rect, Text, Tone, Widget};
 
 /// The height of the title, and of the labels below the horizontal axis.
@@ -77,10 +78,10 @@ impl Chart {
 
     /// Converts the chart for a board, where its title is the caption and its lines have no labels.
     pub fn into_widget(self) -> Widget {
-        let side = as_value(Plot::SIDE);
-        let plane = Plane::from_origin(Rect::from_top_left(0.0, 0.0, side, side), as_values(self.ends));
+        let side = to_f64(Plot::SIDE);
+        let plane = Plane::from_origin(Rect::from_top_left(0.0, 0.0, side, side), to_f64s(self.ends));
         let rounded = |point: Point| (floor_count(point.x.round()) as u64, floor_count(point.y.round()) as u64);
-        let at = |point| rounded(plane.at(as_values(point)));
+        let at = |point| rounded(plane.at(to_f64s(point)));
         let mut plot = Plot::new(self.title);
         plot.line(LineStyle::Thin, Tone::Muted, &plane.axes().map(rounded));
         for (tone, [from, to], height) in self.bars {
@@ -109,14 +110,14 @@ impl Chart {
         let gutter = widest(rows.iter().map(|(_, text)| text)) + space::M;
         let width = rect.width - gutter - space::S;
         let plot = Rect::from_top_left(rect.left() + gutter, rect.top() + TITLE, width, rect.height - TITLE - FOOTER);
-        let plane = Plane::from_origin(plot, as_values(self.ends));
+        let plane = Plane::from_origin(plot, to_f64s(self.ends));
         let mut item = Item::new(&self.key, rect);
         let title = canvas.translate(&self.title);
         let at = Point { x: rect.left(), y: rect.top() + space::L };
         item.write(canvas.fitted(&title, Font::BOLD, rect.width), at, Font::BOLD, Align::Start, Ink::Text);
         canvas.describe(title);
         for (value, text) in rows {
-            plane.draw_y_tick(&mut item, as_value(value), text);
+            plane.draw_y_tick(&mut item, to_f64(value), text);
         }
         // Labels between the two ends need a little more than three times the width of the widest label.
         let has_room = widest(columns.iter().map(|(_, text)| text)) * 3.2 < width;
@@ -127,7 +128,7 @@ impl Chart {
                 _ if has_room => Align::Middle,
                 _ => continue,
             };
-            plane.draw_x_tick(&mut item, as_value(value), text, align);
+            plane.draw_x_tick(&mut item, to_f64(value), text, align);
         }
         canvas.add(Layer::Frames, item);
         plane
@@ -138,12 +139,12 @@ impl Chart {
         let plot = plane.rect;
         let mut lines = Obstacles::default();
         for (_, values) in &self.lines {
-            lines.add(&values.iter().map(|value| plane.at(as_values(*value))).collect::<Vec<_>>());
+            lines.add(&values.iter().map(|value| plane.at(to_f64s(*value))).collect::<Vec<_>>());
         }
         let mut drawn_points = lines.points(SAMPLE_DISTANCE);
-        drawn_points.extend(self.dots.iter().map(|(_, value)| plane.at(as_values(*value))));
+        drawn_points.extend(self.dots.iter().map(|(_, value)| plane.at(to_f64s(*value))));
         for (index, (value, label)) in self.labels.iter().enumerate() {
-            let at = plane.at(as_values(*value));
+            let at = plane.at(to_f64s(*value));
             let width = label.natural_width(canvas);
             let half = width / 2.0 + space::S;
             let inside = |(x, y): (f64, f64)| Point {
@@ -165,8 +166,8 @@ impl Chart {
     }
 }
 
-fn as_values((x, y): (u64, u64)) -> (f64, f64) {
-    (as_value(x), as_value(y))
+fn to_f64s((x, y): (u64, u64)) -> (f64, f64) {
+    (to_f64(x), to_f64(y))
 }
 
 impl Element for Chart {
@@ -190,15 +191,15 @@ impl Element for Chart {
         let plane = self.paint_axes(canvas, Rect { height: rect.height.min(rect.width * ASPECT_MAX), ..rect });
         let mut item = Item::new(&format!("{}/data", self.key), plane.rect);
         for (tone, between, height) in &self.bars {
-            let bar = plane.area(between.map(as_value), [0.0, as_value(*height)]);
+            let bar = plane.area(between.map(to_f64), [0.0, to_f64(*height)]);
             item.shapes.push(Shape::rounded(bar, 0.0).tinted(*tone).stroked(Ink::Tone(*tone), line::THIN));
         }
         for (stroke, values) in &self.lines {
-            let points: Vec<Point> = values.iter().map(|value| plane.at(as_values(*value))).collect();
+            let points: Vec<Point> = values.iter().map(|value| plane.at(to_f64s(*value))).collect();
             item.shapes.push(stroke.apply(Shape::polyline(&points)));
         }
         for (tone, value) in &self.dots {
-            item.shapes.push(Shape::circle(plane.at(as_values(*value)), symbol::DOT).filled(Ink::Tone(*tone)));
+            item.shapes.push(Shape::circle(plane.at(to_f64s(*value)), symbol::DOT).filled(Ink::Tone(*tone)));
         }
         canvas.add(Layer::Lines, item);
         self.paint_labels(canvas, &plane);

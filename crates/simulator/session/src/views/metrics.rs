@@ -3,6 +3,7 @@
 use super::halt::Halt;
 use consistory_kernel::{AnyWorld, MS, OperationStage, Outcome, ProcessId, StepId, Time};
 use consistory_protocol_api::{AnyInspector, Recording};
+use consistory_scene::to_f64;
 use std::collections::BTreeMap;
 
 /// The metrics that every protocol has, in display order.
@@ -69,7 +70,7 @@ fn measure_with(timeline: &Recording, inspector: &'static AnyInspector) -> Vec<M
 /// Measures `world`, which is a state of the current branch.
 fn measure_world(timeline: &Recording, inspector: &'static AnyInspector, world: &AnyWorld) -> Vec<Measurement> {
     let counters = world.counters();
-    let one = |name, value: u64| Measurement { name, values: vec![number(value)] };
+    let one = |name, value: u64| Measurement { name, values: vec![to_f64(value)] };
     let operations = operations(timeline, world);
     let waits = operations.iter().map(|span| (span.from, span.to));
     let unavailable = (!operations.is_empty()).then(|| milliseconds(unavailable(waits, world.time())));
@@ -142,11 +143,6 @@ pub(crate) fn unavailable(operations: impl Iterator<Item = (Time, Option<Time>)>
     total
 }
 
-#[expect(clippy::cast_precision_loss, reason = "counts and times stay far below 2^52")]
-fn number(value: u64) -> f64 {
-    value as f64
-}
-
 fn milliseconds(time: Time) -> f64 {
-    number(time) / 1_000.0
+    to_f64(time) / 1_000.0
 }

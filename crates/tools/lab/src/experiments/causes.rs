@@ -9,7 +9,7 @@ use crate::experiments::{
 };
 use crate::{Curve, Futures, FuturesOfStep, Jump};
 use consistory_kernel::{StepId, Time};
-use consistory_scene::{Arg, Text, text};
+use consistory_scene::{Arg, Text, text, to_f64};
 use consistory_session::scenario::slices::complete;
 use consistory_session::views::feed;
 use consistory_session::words::args::{nested, plain};
@@ -86,9 +86,8 @@ impl Causes {
         self.run.timeline().record(step).map_or(0, |record| record.time)
     }
 
-    #[expect(clippy::cast_precision_loss, reason = "a run lasts at most an hour")]
     fn milliseconds(&self, step: StepId) -> f64 {
-        self.time(step) as f64 / 1_000.0
+        to_f64(self.time(step)) / 1_000.0
     }
 
     /// Describes a step by its first notable line in the event feed, or else its last line.

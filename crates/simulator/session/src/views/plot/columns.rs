@@ -1,7 +1,7 @@
 //! Arranges the names above the columns so that none overlap or leave the view.
 
-use super::count;
 use super::surface::Label;
+use consistory_scene::as_length;
 use consistory_scene::figure::{Align, Font, Ink};
 use consistory_scene::layout::Point;
 
@@ -36,7 +36,7 @@ impl Header {
         let mut placed: Vec<(f64, Label)> = Vec::new();
         for (index, (x, name)) in names.iter().enumerate() {
             let half = font.width(name) / 2.0;
-            let at = Point { x: x.min(width - half), y: PADDING + LINE * (count(index % lines) + 0.5) };
+            let at = Point { x: x.min(width - half), y: PADDING + LINE * (as_length(index % lines) + 0.5) };
             let label = Label::new(name.clone(), at, Align::Middle, font, Ink::Text);
             let bounds = label.bounds();
             let previous = index.checked_sub(lines).map_or(-GAP, |previous| placed[previous].1.bounds().right());
@@ -49,7 +49,7 @@ impl Header {
             }
             placed.push((*x, label));
         }
-        Some(Self { names: placed, height: 2.0 * PADDING + LINE * count(lines) })
+        Some(Self { names: placed, height: 2.0 * PADDING + LINE * as_length(lines) })
     }
 
     /// Columns that are closer than a line of text are named at intervals, like the ticks of an axis.

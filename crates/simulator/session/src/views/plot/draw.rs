@@ -1,12 +1,12 @@
 //! Draws a [`Plot`] on a [`Surface`], with one pen for all marks that look alike.
 
 use super::surface::{Label, Part, Pen, Surface};
-use super::{Mark, Plot, TIME_LABEL_GAP, count};
+use super::{Mark, Plot, TIME_LABEL_GAP};
 use crate::views::spacetime::{CausalCone, EventPointKind, Relation};
 use consistory_kernel::{StepId, Time};
 use consistory_scene::figure::{Align, Font, Ink, Shape};
 use consistory_scene::layout::Point;
-use consistory_scene::{Rect, Tone, length};
+use consistory_scene::{Rect, Tone, as_length, length};
 
 /// The radii of ordinary and notable events, and of the ring around the selected one.
 const EVENT_RADIUS: f64 = 2.8;
@@ -45,7 +45,7 @@ impl EventTexts {
     /// Returns the room that they need above and below the event.
     pub(crate) fn rooms(&self) -> [f64; 2] {
         [usize::from(!self.label.is_empty()), self.caption.len().saturating_sub(1)]
-            .map(|lines| count(lines) * CAPTION_LINE)
+            .map(|lines| as_length(lines) * CAPTION_LINE)
     }
 }
 
@@ -227,7 +227,7 @@ fn draw_texts(surface: &mut dyn Surface, mark: &Mark<'_>, texts: &EventTexts, ca
     let ink = if mark.is_lost() { Ink::Tone(Tone::Bad) } else { Ink::Text };
     let label = Label::new(texts.label.clone(), mark.at.moved(x, -CAPTION_LINE), align, Font::BOLD, ink);
     let line = |(index, line): (usize, &String)| {
-        let at = Point { x: caption_x + CAPTION_INSET, y: mark.at.y + count(index) * CAPTION_LINE };
+        let at = Point { x: caption_x + CAPTION_INSET, y: mark.at.y + as_length(index) * CAPTION_LINE };
         Label::new(line.clone(), at, Align::Start, Font::REGULAR, Ink::Text)
     };
     for label in texts.caption.iter().enumerate().map(line).chain([label]).filter(|label| !label.text.is_empty()) {

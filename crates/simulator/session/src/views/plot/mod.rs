@@ -22,7 +22,7 @@ use columns::Header;
 use consistory_kernel::{MS, ProcessId, StepId, Time};
 use consistory_scene::figure::{Font, LaneGrid};
 use consistory_scene::layout::Point;
-use consistory_scene::length;
+use consistory_scene::{as_length, floor_count, length, round_to_u64, to_f64};
 
 /// The gap on each side of the time labels.
 const TIME_LABEL_GAP: f64 = 4.0;
@@ -273,14 +273,14 @@ impl Plot {
         match self.axis {
             Axis::Time => self.events.get(index).map_or(0.0, |event| milliseconds(event.time)),
             Axis::Spaced => self.spaced_rows.get(index).or(self.spaced_rows.last()).copied().unwrap_or(0.0),
-            Axis::Order => count(self.shown.partition_point(|shown| (*shown as usize) < index)),
+            Axis::Order => as_length(self.shown.partition_point(|shown| (*shown as usize) < index)),
         }
     }
 
     fn row(&self, shown: usize) -> f64 {
         match self.axis {
             Axis::Time | Axis::Spaced => self.row_of(self.shown[shown] as usize),
-            Axis::Order => count(shown),
+            Axis::Order => as_length(shown),
         }
     }
 
@@ -288,7 +288,7 @@ impl Plot {
     fn end(&self) -> f64 {
         match self.axis {
             Axis::Time | Axis::Spaced => self.row_of(self.events.len().saturating_sub(1)),
-            Axis::Order => count(self.shown.len()),
+            Axis::Order => as_length(self.shown.len()),
         }
     }
 
@@ -296,7 +296,7 @@ impl Plot {
     fn first_below(&self, row: f64) -> usize {
         match self.axis {
             Axis::Time | Axis::Spaced => self.shown.partition_point(|index| self.row_of(*index as usize) < row),
-            Axis::Order => to_index(row.ceil()).min(self.shown.len()),
+            Axis::Order => floor_count(row.ceil()).min(self.shown.len()),
         }
     }
 
@@ -351,7 +351,7 @@ impl Plot {
     /// Returns the distance between two columns.
     fn spacing(&self) -> f64 {
         let inset = if self.axis == Axis::Spaced { SPACED_INSET } else { 0.0 };
-        (self.size.0 - self.gutter - inset).max(1.0) / count(self.columns.len().max(1))
+        (self.size.0 - self.gutter - inset).max(1.0) / as_length(self.columns.len().max(1))
     }
 
     fn grid(&self) -> LaneGrid {
@@ -434,22 +434,10 @@ impl Plot {
     }
 }
 
-#[expect(clippy::cast_precision_loss, reason = "a run is shorter than 2^52 microseconds")]
 fn milliseconds(time: Time) -> f64 {
-    time as f64 / 1_000.0
+    to_f64(time) / 1_000.0
 }
 
-#[expect(clippy::cast_precision_loss, reason = "a run has fewer events than 2^52")]
-fn count(number: usize) -> f64 {
-    number as f64
-}
-
-#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "negative numbers become 0")]
-fn to_index(number: f64) -> usize {
-    number as usize
-}
-
-#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "negative numbers become 0")]
 fn microseconds(milliseconds: f64) -> Time {
-    (milliseconds * 1_000.0).round() as Time
+    round_to_u64(milliseconds * 1_000.0)
 }

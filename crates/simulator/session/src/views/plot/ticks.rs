@@ -1,7 +1,8 @@
 //! Chooses the times that label the vertical axis.
 
-use super::{Axis, Plot, microseconds, milliseconds, to_index};
+use super::{Axis, Plot, microseconds, milliseconds};
 use consistory_kernel::{MS, Time};
+use consistory_scene::floor_count;
 
 /// The minimum distance between labels in a view that scrolls.
 const GAP: f64 = 44.0;
@@ -29,7 +30,7 @@ impl Plot {
                 rows.take_while(|row| *row <= bottom).map(|row| (self.y(row), microseconds(row))).collect()
             }
             Axis::Order => {
-                let stride = to_index((GAP / self.scale).ceil()).max(1);
+                let stride = floor_count((GAP / self.scale).ceil()).max(1);
                 let first = self.first_below(self.top).next_multiple_of(stride);
                 let indices = (first..self.shown.len()).step_by(stride).take(TICKS_MAX.into());
                 let ticks = indices.map(|shown| (self.row(shown), self.shown_event(shown).time));

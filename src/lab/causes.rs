@@ -1,12 +1,13 @@
 //! The form that asks when a violation became inevitable.
 
 use super::form::Form;
+use crate::store::loader::in_short_tasks;
 use crate::store::{Panel, Store, ViewChange};
 use crate::ui::elements::button;
 use crate::ui::form::is_checked;
 use consistory_lab::experiments::{Address, Subject};
 use consistory_session::Opened;
-use consistory_session::scenario::slices::complete;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 pub(super) fn fields(form: &Form<'_>, subject: &Subject) -> Html {
@@ -20,15 +21,16 @@ pub(super) fn fields(form: &Form<'_>, subject: &Subject) -> Html {
                 <input type="checkbox" role="switch" checked={address.get("inject") != "off"} {onchange} />
                 { form.store.word("lab.field.inject") }
             </label>
-            { button(form.store, "button", "lab.above-timeline", form.store.callback(move |store, _| plot(store, &address))) }
+            { button(form.store, "button", "lab.above-timeline", form.store.callback(move |store, _| spawn_local(plot(store.clone(), address.clone())))) }
         </>
     }
 }
 
 /// Shows the experiment's run, with the curve above its timeline.
-fn plot(store: &Store, address: &Address) {
+async fn plot(store: Store, address: Address) {
     let is_open = store.link().as_deref() == Some(address.get("run")) && store.course().is_none();
-    if !is_open && let Ok(Subject { run, .. }) = complete(Subject::open(address)) {
+    if !is_open && let Some(Ok(Subject { run, .. })) = in_short_tasks(Box::pin(Subject::open(&address)), &|| true).await
+    {
         store.show_run(Opened::new(run).boxed());
     }
     store.update_view(ViewChange::CloseDialog);

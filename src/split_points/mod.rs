@@ -144,6 +144,8 @@ split_point! {
             choices: |figure| html! { <ChoiceButtons figure={Shared(figure)} /> },
             step_track: || html! { <StepTrack /> },
             undo: Store::undo,
+            jump_forward: Store::jump_forward,
+            defer_edit: Store::defer_edit,
         }
     }
 }
@@ -208,7 +210,7 @@ split_point! {
 split_point! {
     experiments: fn experiments() -> Plan {
         register_words(consistory_lab::experiments::WORDS);
-        consistory_lab::experiments::Work::plan
+        |work| Box::pin(work.plan_in_slices())
     }
 }
 

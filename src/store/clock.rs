@@ -117,7 +117,7 @@ impl Clock {
         let (playing, speed) = store.read_view(|view| (view.playing, view.speed));
         if let Some(to) = self.pace.destination.take() {
             store.seek_gradually(to);
-        } else if self.prepare(store) {
+        } else if self.prepare(store) || store.is_changing() {
             self.request_frame(store);
         } else if playing {
             self.play(store, at, speed);

@@ -69,6 +69,14 @@ impl Store {
         }
         // The edit may be forbidden, for example while a question is open.
         self.check_guard(Some(&edit))?;
+        if self.library().is_some_and(|library| (library.defer_edit)(self, &edit)) {
+            Ok(())
+        } else {
+            self.edit_now(edit)
+        }
+    }
+
+    pub(super) fn edit_now(&self, edit: EditCommand) -> Result<(), SessionError> {
         let earlier_notices = self.read(|session| session.setting_notices());
         if self.is_full_page() {
             self.act(edit)?;

@@ -15,8 +15,8 @@ use consistory_session::scenario::OBSERVATIONS;
 use consistory_session::scenario::slices::next_slice;
 use consistory_session::words::Language;
 use consistory_session::{
-    AnyInspector, AnySpec, COMPARISONS, Direction, ErrorMessage, LiveRun, MissingCode, Opened, Selection, Session,
-    SessionError, ViewState, loaded_spec, needs_full_open, open_gallery, register_answers, register_spec,
+    AnyInspector, AnySpec, COMPARISONS, Direction, EditCommand, ErrorMessage, LiveRun, MissingCode, Opened, Selection,
+    Session, SessionError, ViewState, loaded_spec, needs_full_open, open_gallery, register_answers, register_spec,
 };
 use gloo::timers::callback::Timeout;
 use gloo_timers::future::TimeoutFuture;
@@ -86,7 +86,7 @@ pub(crate) type GradePrograms =
     ) -> Pin<Box<dyn Future<Output = Result<Option<Vec<Row>>, SessionError>> + 'a>>;
 
 /// Checks the description of an experiment, and creates it.
-pub(crate) type Plan = fn(&Work) -> Result<Box<dyn Experiment>, SessionError>;
+pub(crate) type Plan = fn(&Work) -> Pin<Box<dyn Future<Output = Result<Box<dyn Experiment>, SessionError>> + '_>>;
 
 /// Runs what was entered at a client's prompt.
 pub(crate) type RunSql = fn(&super::Store, consistory_kernel::ProcessId, &str) -> Result<SqlReport, SessionError>;
@@ -157,6 +157,10 @@ pub(crate) struct Library {
     pub(crate) step_track: fn() -> Html,
     /// See [`Store::undo`].
     pub(crate) undo: fn(&Store, Direction),
+    /// See [`Store::jump_forward`].
+    pub(crate) jump_forward: fn(&Store),
+    /// See [`Store::defer_edit`].
+    pub(crate) defer_edit: fn(&Store, &EditCommand) -> bool,
 }
 
 /// What the caption shows in the part of a run that has generated steps.

@@ -6,6 +6,7 @@ mod budget;
 mod causality;
 pub(crate) mod clock;
 pub(crate) mod course;
+mod deferred;
 pub(crate) mod downloads;
 mod editing;
 pub(crate) mod generated;
@@ -36,7 +37,7 @@ use consistory_session::comparison::SharedSession;
 use consistory_session::scenario::SettingNotice;
 use consistory_session::views::spacetime::EventPoints;
 use consistory_session::words::Language;
-use consistory_session::{Command, EditCommand, Opened, Session, SessionError, Topics, ViewState};
+use consistory_session::{Command, Direction, EditCommand, Opened, Session, SessionError, Topics, ViewState};
 use listeners::{Listeners, Subscription};
 use loader::{Library, Loader};
 use pointing::Pointing;
@@ -80,6 +81,7 @@ struct Inner {
     /// The action that several edits are part of, while it is being performed.
     compound_action: Cell<Option<editing::CompoundAction>>,
     undo: RefCell<undo::UndoStacks>,
+    deferred: deferred::Changes,
     /// Whether the user has chosen an isolation level since opening a scenario or a link.
     is_level_chosen: Cell<bool>,
     generated: RefCell<Option<generated::Generated>>,
@@ -196,6 +198,7 @@ impl Store {
             replays: RefCell::default(),
             compound_action: Cell::default(),
             undo: RefCell::default(),
+            deferred: RefCell::default(),
             is_level_chosen: Cell::default(),
             generated: RefCell::default(),
             asked: RefCell::default(),
@@ -224,7 +227,10 @@ impl Store {
     /// Stops playback, then applies a command that moves the cursor.
     pub(crate) fn navigate(&self, command: Command) {
         self.update_view(ViewChange::Play(false));
-        self.apply(command);
+        match (command, self.library()) {
+            (Command::Jump(Direction::Forward), Some(library)) => (library.jump_forward)(self),
+            (command, _) => self.apply(command),
+        }
     }
 
     pub(crate) fn read_view<R>(&self, read: impl FnOnce(&View) -> R) -> R {

@@ -358,7 +358,7 @@ mod tests {
         while now < step {
             let pace = FastForward::to_deadline(now, step, speed, left_ms);
             let pace = pace.unwrap_or(FastForward { until: step, speed });
-            now = (now + (pace.speed * frame_ms) as Time).min(pace.until);
+            now = (now + super::round_to_u64((pace.speed * frame_ms).floor())).min(pace.until);
             left_ms -= frame_ms;
             speeds.push(pace.speed);
         }

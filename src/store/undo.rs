@@ -4,7 +4,6 @@ use super::replay::Variation;
 use super::viewer::Viewer;
 use super::{Store, ViewChange};
 use consistory_session::sandbox::Checkpoint;
-use consistory_session::scenario::slices::complete;
 use consistory_session::{Direction, Opened, Session};
 
 /// The number of changes that can be undone.
@@ -66,6 +65,10 @@ impl UndoStacks {
     /// Returns the stack that Undo (`Back`) or Redo (`Forward`) takes its states from.
     fn stack(&mut self, direction: Direction) -> &mut Vec<State> {
         if direction == Direction::Back { &mut self.earlier } else { &mut self.later }
+    }
+
+    fn next_content(&mut self, direction: Direction) -> Option<&mut Content> {
+        if let State::Run(run) = self.stack(direction).last_mut()? { Some(&mut run.content) } else { None }
     }
 }
 
@@ -190,12 +193,33 @@ impl Store {
 
     /// Undoes the last change, or with [`Direction::Forward`] redoes the next.
     pub(crate) fn undo(&self, direction: Direction) {
+        self.in_order(async move |store| _ = store.restore(direction).await);
+    }
+
+    /// Opens the run that Undo or Redo is about to show, if it is encoded. On failure it stays on its stack, because
+    /// the states beneath it belong to that run.
+    async fn decode_next(&self, direction: Direction) -> Option<()> {
+        let text = match self.0.undo.borrow_mut().next_content(direction) {
+            Some(Content::Encoded(text)) => text.clone(),
+            _ => return Some(()),
+        };
+        let version = || (self.run_id(), self.0.undo.borrow().revision);
+        let (decode, before) = (self.library()?.decode, version());
+        let is_wanted = || version() == before;
+        let opened = self.with_loading_notice(self.loader().in_slices(|| decode(text.clone()), &is_wanted)).await?;
+        let opened = opened.map_err(|problem| self.show_problem(problem)).ok()?;
+        *self.0.undo.borrow_mut().next_content(direction)? = Content::Open(opened.session);
+        Some(())
+    }
+
+    async fn restore(&self, direction: Direction) -> Option<()> {
+        self.decode_next(direction).await?;
         let is_undo = direction == Direction::Back;
         // Undo saves the present state for Redo, and Redo saves it for Undo.
         let reverse = if is_undo { Direction::Forward } else { Direction::Back };
-        let state = self.0.undo.borrow_mut().stack(direction).pop();
+        let state = self.0.undo.borrow_mut().stack(direction).pop()?;
         match state {
-            Some(State::Actions(checkpoint)) => {
+            State::Actions(checkpoint) => {
                 self.update_view(ViewChange::Play(false));
                 self.write_run(|run| {
                     self.push(reverse, State::Actions(Box::new(run.checkpoint())));
@@ -204,20 +228,8 @@ impl Store {
                 // Events before the cursor may have changed, so the page must be updated.
                 self.announce_new_past();
             }
-            Some(State::Run(run)) => {
-                let session = match run.content {
-                    Content::Open(session) => session,
-                    Content::Encoded(ref text) => {
-                        match self.library().map(|library| complete((library.decode)(text.clone()))) {
-                            Some(Ok(opened)) => opened.session,
-                            failure => {
-                                // The states beneath it belong to that run, so it must stay.
-                                self.0.undo.borrow_mut().stack(direction).push(State::Run(run));
-                                return failure.and_then(Result::err).map_or((), |problem| self.show_problem(problem));
-                            }
-                        }
-                    }
-                };
+            State::Run(run) => {
+                let Content::Open(session) = run.content else { return None };
                 if run.variation.is_none() {
                     self.update_view(ViewChange::Play(false));
                 }
@@ -231,8 +243,8 @@ impl Store {
                     self.remember(variation, is_undo);
                 }
             }
-            None => {}
         }
+        Some(())
     }
 
     /// Returns the single run that was shown before the comparison, encoded.
@@ -247,12 +259,14 @@ impl Store {
 
     /// Undoes everything back to the single run that was shown before the comparison. Returns false if there was none.
     pub(crate) fn undo_comparison(&self) -> bool {
-        let Some(index) = self.0.undo.borrow().earlier.iter().rposition(|state| !state.is_comparison()) else {
-            return false;
-        };
-        let comparisons = self.0.undo.borrow_mut().earlier.split_off(index + 1);
-        self.undo(Direction::Back);
-        self.0.undo.borrow_mut().later.extend(comparisons.into_iter().rev());
-        true
+        let last_run = |store: &Self| store.0.undo.borrow().earlier.iter().rposition(|state| !state.is_comparison());
+        let has_run = last_run(self).is_some();
+        self.in_order(async move |store| {
+            let Some(index) = last_run(&store) else { return };
+            let comparisons = store.0.undo.borrow_mut().earlier.split_off(index + 1);
+            store.restore(Direction::Back).await;
+            store.0.undo.borrow_mut().later.extend(comparisons.into_iter().rev());
+        });
+        has_run
     }
 }

@@ -130,7 +130,7 @@ pub(crate) fn scrubber(
         store.update_view(ViewChange::Play(false));
         match command {
             Command::Seek { to } => store.seek_gradually(to),
-            other => store.apply(other),
+            other => store.navigate(other),
         }
     });
     html! {

@@ -63,7 +63,7 @@ impl Job {
     pub(crate) async fn load(loader: Loader, work: Work) -> Result<Rc<Self>, SessionError> {
         let plan = (loader.experiment_planner)().await.ok_or_else(download_failed)?;
         Ok(Rc::new(Self {
-            experiment: RefCell::new(loader.with_protocols(|| plan(&work)).await?),
+            experiment: RefCell::new(loader.in_slices(|| plan(&work), &|| true).await.expect("it is not cancelled")?),
             work,
             schedule: RefCell::default(),
             status: RefCell::new(Status::Paused),

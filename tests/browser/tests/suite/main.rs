@@ -247,6 +247,7 @@ scenarios! {
         own_why => own_run::an_answer_leads_to_its_causes_and_to_a_replay,
         long_script => own_run::a_long_script_can_be_changed_while_it_runs,
         long_replay => own_run::a_long_run_is_replayed_over_several_frames,
+        long_changes => own_run::long_changes_take_effect_in_their_order,
         own_sql => own_run::typed_sql_replaces_the_script,
         pasted_script => own_run::a_pasted_script_is_corrected_and_tried_in_all_orders,
         node_view => node_view::a_remote_crash_is_hidden_until_revealed,

@@ -255,6 +255,37 @@ pub(crate) fn a_long_run_is_replayed_over_several_frames(engine: Engine) {
     page.assert_no_errors();
 }
 
+pub(crate) fn long_changes_take_effect_in_their_order(engine: Engine) {
+    // Returns whether the first crash had changed the link before the second was asked for.
+    const CRASH_TWO: &str = "const link = () => document.documentElement.dataset.link, before = link();
+        const crash = (node) => document.querySelector(`[aria-label='Actions for ${node}'] button`).click();
+        crash('n2');
+        const isApplied = link() !== before;
+        crash('n3');
+        return isApplied";
+    const UNDO_TWICE: &str = "const press = { key: 'z', ctrlKey: true, bubbles: true };
+        for (const _ of [1, 2]) document.body.dispatchEvent(new KeyboardEvent('keydown', press));";
+    let site = sites::strict();
+    let browser = Browser::start(engine);
+    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
+    page.open_scenario("protocol swim\nset nodes=40 clients=0\ncrash n2\ncursor 1ms");
+    browser.execute("performance.now = () => 20 * Date.now()", &[]); // Any machine now needs many tasks.
+    browser.focus("slider", "Simulation time");
+    browser.press_chord(&Key::Shift, Key::Right.value());
+    page.wait_for_position("the suspicion of n2", |position| position.time_us > 1_000);
+
+    browser.click("button", "Share link");
+    page.paste("versus raft, multi-paxos\nset nodes=5\nat 0ms workload c1 write=1 every=50ms\nrun 20s\ncursor 3s");
+    browser.click("button", "Open");
+    let unedited = page.wait_for_position("the comparison", |position| position.time_us == 3_000_000);
+    browser.wait_for_element(".versus-run [aria-label='Actions for n3'] button");
+    assert_eq!(browser.execute(CRASH_TWO, &[]), false);
+    wait_for_condition(&browser, "/crash n2.*crash n3/s.test(document.querySelector('.versus-script').textContent)");
+    browser.execute(UNDO_TWICE, &[]);
+    page.wait_for_position("the comparison without both crashes", |position| *position == unedited);
+    page.assert_no_errors();
+}
+
 /// Typing a statement drops the scenario's remaining actions, and a button then offers to restore them.
 pub(crate) fn typed_sql_replaces_the_script(engine: Engine) {
     let site = sites::strict();

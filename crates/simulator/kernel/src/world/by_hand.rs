@@ -157,9 +157,7 @@ impl AnyWorld {
         taken.sort_unstable();
         for entry in taken {
             match entry.kind {
-                EventKind::Flight(slot) => {
-                    self.hold_or_lose(slot, entry).into_iter().for_each(|loss| events.choose(loss))
-                }
+                EventKind::Flight(slot) => _ = self.hold_or_lose(slot, entry).map(|loss| events.choose(loss)),
                 _ => events.suspended.push(entry),
             }
         }

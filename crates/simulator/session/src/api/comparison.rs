@@ -3,6 +3,7 @@
 //! It is defined here because [`Session::as_contest`] returns it. Its behaviour is in [`crate::comparison`].
 
 use super::session::Session;
+use crate::SessionError;
 use crate::scenario::{ClampedTimes, CustomText};
 use consistory_kernel::Time;
 use consistory_scene::Text;
@@ -60,7 +61,12 @@ pub struct ComparisonRun {
     pub(crate) clamped: ClampedTimes,
     /// Whether it consists of two existing runs. Its definition then only describes the first.
     pub(crate) is_pair: bool,
+    /// The text that [`Session::prepare_edit`] has simulated, with the result.
+    pub(crate) prepared: Rc<RefCell<Option<(String, Replayed)>>>,
 }
+
+/// The runs of a script, and the indices of the steps that none of them could execute.
+pub(crate) type Replayed = Result<(Vec<ComparedRun>, Vec<usize>), SessionError>;
 
 /// A session that a comparison controls and that a view may display at the same time.
 pub type SharedSession = Rc<RefCell<Box<dyn Session>>>;

@@ -1,6 +1,6 @@
 //! The [`Session`] trait, and the values that opening and querying a session return.
 
-use super::command::{Command, Topics};
+use super::command::{Command, EditCommand, Topics};
 use super::comparison::ComparisonRun;
 use super::walkthrough::Walkthrough;
 use crate::SessionError;
@@ -10,6 +10,7 @@ use crate::views::halt::Halt;
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_scene::diagram::Diagram;
 use consistory_scene::{Check, FeedLine, Message, Scene, Text, TimelineView};
+use std::pin::Pin;
 use std::rc::Rc;
 
 /// A live run, as seen and controlled by the page, the command line, tests and embedding hosts.
@@ -117,6 +118,10 @@ pub trait Session {
 
     /// Returns the run, if this session is a single one, for the changes that have no [`Command`].
     fn as_run_mut(&mut self) -> Option<&mut crate::LiveRun> {
+        None
+    }
+    /// If an edit needs a long simulation, returns that in slices. The edit is quick when it is applied right afterwards.
+    fn prepare_edit(&self, _: &EditCommand) -> Option<Pin<Box<dyn Future<Output = ()>>>> {
         None
     }
     /// Returns the comparison, if this session is several runs on one clock.

@@ -63,7 +63,7 @@ impl ComparisonRun {
             until,
             cursor: Some(now),
         };
-        Self { comparison, entries, origin: None, interruption: None, clamped: ClampedTimes::default(), is_pair: true }
+        Self { is_pair: true, ..Self::new(comparison, entries, ClampedTimes::default()) }
     }
 
     /// Opens two links as a pair.

@@ -11,15 +11,23 @@ use crate::links::address::query_text;
 use crate::links::codec::{Codec, encode_comparison};
 use crate::links::payload::ViewState;
 use crate::scenario::slices::complete;
-use crate::scenario::{CustomText, SettingNotice};
+use crate::scenario::{ClampedTimes, CustomText, SettingNotice};
 use crate::views::halt::Halt;
 use consistory_kernel::{Digest, StepId, Time};
 use consistory_protocol_api::notation::duration_text;
 use consistory_scene::{Check, FeedLine, Scene, Text, TimelineView, text};
 use std::cell::Ref;
+use std::pin::Pin;
 use std::rc::Rc;
 
+/// The most events that an edit simulates again without [`Session::prepare_edit`].
+const REPLAYED_AT_ONCE: u32 = 10_000;
+
 impl ComparisonRun {
+    pub(super) fn new(comparison: Comparison, entries: Vec<ComparedRun>, clamped: ClampedTimes) -> Self {
+        Self { comparison, entries, origin: None, interruption: None, clamped, is_pair: false, prepared: Rc::default() }
+    }
+
     /// Opens the text of a comparison. Errors have positions in that text.
     pub async fn from_text(text: &str) -> Result<Self, SessionError> {
         if let Some(links) = pair::links_of(text) {
@@ -29,8 +37,7 @@ impl ComparisonRun {
         let draft = parse_draft(standard.text()).map_err(|error| standard.explain(error, &[]))?;
         let explain = |error| standard.explain(error, &start::specs(&draft).unwrap_or_default());
         let (entries, _) = start::start_all(&draft, Time::MAX).await.map_err(explain)?;
-        let comparison = Comparison::from_draft(&draft);
-        Ok(Self { comparison, entries, origin: None, interruption: None, clamped: draft.clamped, is_pair: false })
+        Ok(Self::new(Comparison::from_draft(&draft), entries, draft.clamped))
     }
 
     /// Opens a comparison whose text the user has not seen. Errors have no position.
@@ -61,21 +68,27 @@ impl ComparisonRun {
             return self.edit_pair(statement);
         }
         let now = self.now();
-        let mut comparison = self.comparison.clone();
-        comparison.add(now, statement)?;
-        comparison.end_narration(now);
-        comparison.cursor = Some(now);
-        let previous = self.replay(comparison)?;
+        let previous = self.replay(self.with_statement(statement)?)?;
         let (time, _) = self.interruption.get_or_insert((now, previous));
         *time = now.min(*time);
         Ok(())
+    }
+
+    fn with_statement(&self, statement: &str) -> Result<Comparison, SessionError> {
+        let mut comparison = Comparison { cursor: Some(self.now()), ..self.comparison.clone() };
+        comparison.add(self.now(), statement)?;
+        comparison.end_narration(self.now());
+        Ok(comparison)
     }
 
     /// Runs another script for all participants. Later steps that none of them can execute any more are counted as
     /// skipped and removed, so that the text stays valid. Returns the definition that it replaces.
     fn replay(&mut self, mut comparison: Comparison) -> Result<Comparison, SessionError> {
         let text = comparison.print();
-        let started = parse_draft(&text).and_then(|draft| complete(start::start_all(&draft, self.now())));
+        let started = match self.prepared.take() {
+            Some((prepared, started)) if prepared == text => started,
+            _ => parse_draft(&text).and_then(|draft| complete(start::start_all(&draft, self.now()))),
+        };
         let (entries, inapplicable) = started.map_err(SessionError::without_position)?;
         for index in inapplicable.into_iter().rev() {
             comparison.script.remove(index);
@@ -263,6 +276,16 @@ impl Session for ComparisonRun {
 
     fn findings(&self) -> Vec<Violation> {
         self.concat_lists(|session| session.findings())
+    }
+
+    fn prepare_edit(&self, edit: &EditCommand) -> Option<Pin<Box<dyn Future<Output = ()>>>> {
+        let events = self.sum(|session| session.timeline_outline().steps.into());
+        let statement = self.statement(0, edit).ok().filter(|_| !self.is_pair && events > REPLAYED_AT_ONCE.into())?;
+        let (text, now, prepared) = (self.with_statement(&statement).ok()?.print(), self.now(), self.prepared.clone());
+        Some(Box::pin(async move {
+            let started = async { start::start_all(&parse_draft(&text)?, now).await }.await;
+            prepared.replace(Some((text, started)));
+        }))
     }
 
     fn as_contest(&self) -> Option<&ComparisonRun> {

@@ -3,7 +3,7 @@
 use super::merge::resolve_names;
 use super::names;
 use super::parse::{Draft, DraftParticipant, DraftStep};
-use crate::api::{ComparedRun, Participant};
+use crate::api::{ComparedRun, Participant, Replayed};
 use crate::live::LiveRun;
 use crate::registry;
 use crate::scenario::parse::{Setting, Statement};
@@ -23,7 +23,7 @@ struct Started {
 
 /// Executes the script for every participant, and moves the cursors to the initial time. An action of the user at
 /// `time` may have made later steps inapplicable to every participant. Also returns the indices of those steps.
-pub(super) async fn start_all(draft: &Draft<'_>, time: Time) -> Result<(Vec<ComparedRun>, Vec<usize>), SessionError> {
+pub(super) async fn start_all(draft: &Draft<'_>, time: Time) -> Replayed {
     let specs = specs(draft)?;
     for (name, _) in &draft.settings {
         if !specs.iter().any(|spec| parameters::has_parameter(spec, name.text)) {

@@ -2,14 +2,26 @@
 
 use super::run::LiveRun;
 use crate::api::Direction;
+use crate::scenario::slices::{after_item, complete};
 use crate::{ErrorMessage, SessionError};
-use consistory_kernel::{Journal, MS, Moment, StepId, Time};
+use consistory_kernel::{AnyWorld, Journal, MS, Moment, StepId, Time};
 use consistory_scene::Arg;
 
 /// How far to simulate ahead in search of a notable event, in microseconds.
 const HORIZON: Time = 5_000 * MS;
+/// Among more nodes than these, that simulation can outlast a frame.
+const FEW_NODES_MAX: u16 = 16;
 
 impl LiveRun {
+    /// If a jump forward would have to simulate a large cluster, returns a search in slices for the time to seek instead.
+    pub fn search_ahead(&self) -> Option<impl Future<Output = Result<Time, SessionError>> + use<>> {
+        let (timeline, world) = (&self.timeline, self.timeline.world());
+        let is_open = self.marked_from(world.steps()).is_none() && timeline.next_scheduled().is_none();
+        let is_long = is_open && self.setup.nodes > FEW_NODES_MAX;
+        let search = is_long.then(|| first_marked(timeline.tip().clone(), world.time() + HORIZON))?;
+        Some(async { search.await.ok_or_else(nothing_notable_ahead) })
+    }
+
     pub(super) fn jump(&mut self, direction: Direction) -> Result<(), SessionError> {
         let steps = self.timeline.world().steps();
         match direction {
@@ -23,11 +35,11 @@ impl LiveRun {
                 while self.marked_from(steps).is_none()
                     && let Some(scheduled) = self.timeline.next_scheduled()
                 {
-                    let ahead = self.marked_ahead(scheduled).unwrap_or(scheduled);
+                    let ahead = complete(first_marked(self.timeline.tip().clone(), scheduled)).unwrap_or(scheduled);
                     self.timeline.seek(Moment::after(ahead));
                 }
                 if self.marked_from(steps).is_none() {
-                    match self.marked_ahead(self.timeline.world().time() + HORIZON) {
+                    match complete(first_marked(self.timeline.tip().clone(), self.timeline.world().time() + HORIZON)) {
                         Some(ahead) => self.timeline.seek(Moment::after(ahead)),
                         // The cursor has moved to the last scheduled edit, and an error would notify no view of that.
                         None if has_scheduled => {}
@@ -40,19 +52,6 @@ impl LiveRun {
             }
         }
         Ok(())
-    }
-
-    /// Returns the time of the first notable event between the tip and `limit`. It simulates a clone, so an idle run is
-    /// not extended.
-    fn marked_ahead(&self, limit: Time) -> Option<Time> {
-        let mut world = self.timeline.tip().clone();
-        let mut journal = Journal::from_step(world.steps());
-        while world.next_time().is_some_and(|next| next <= limit) && world.step(&mut journal) {
-            if journal.marked().next().is_some() {
-                return Some(world.time());
-            }
-        }
-        None
     }
 
     /// Returns the last marked step before the cursor, excluding the step that was just executed.
@@ -71,6 +70,18 @@ impl LiveRun {
             marked.find(|step| *step >= steps && *step < segment.until)
         })
     }
+}
+
+/// Returns the time of the first notable event until `limit`. It simulates a clone, so an idle run is not extended.
+async fn first_marked(mut world: AnyWorld, limit: Time) -> Option<Time> {
+    let mut journal = Journal::from_step(world.steps());
+    while world.next_time().is_some_and(|next| next <= limit) && world.step(&mut journal) {
+        if journal.marked().next().is_some() {
+            return Some(world.time());
+        }
+        after_item(world.steps().0 as usize).await;
+    }
+    None
 }
 
 fn nothing_notable_ahead() -> SessionError {

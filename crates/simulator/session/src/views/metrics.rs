@@ -96,7 +96,7 @@ fn protocol_metrics(inspector: &'static AnyInspector, world: &AnyWorld) -> impl 
     let metrics = metrics.map(|(index, name)| (name, inspector.metric(world, index)));
     let figures = inspector.figures(world).into_iter().map(|figure| (figure.id, Vec::from_iter(figure.value)));
     metrics.chain(figures).map(|(name, values)| {
-        let unit = if name.ends_with("_ms") { milliseconds } else { number };
+        let unit = if name.ends_with("_ms") { milliseconds } else { to_f64 };
         Measurement { name, values: values.into_iter().map(unit).collect() }
     })
 }

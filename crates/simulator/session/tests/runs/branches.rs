@@ -1,6 +1,7 @@
 //! Seeking is exact, and editing the past creates a branch without losing the original.
 
 use consistory_kernel::{DiskOutcome, Edit, MS, ProcessId};
+use consistory_session::scenario::slices::complete;
 use consistory_session::{Command, Direction, EditCommand, Session, Topics, open};
 
 fn start() -> Box<dyn Session> {
@@ -105,4 +106,16 @@ fn notable_events_can_be_visited_in_both_directions() {
         apply(&mut *session, Command::Jump(Direction::Back));
         assert_eq!(session.step(), *step);
     }
+}
+
+#[test]
+fn a_search_ahead_finds_the_time_of_a_jump() {
+    let open = |nodes| super::sandbox::open_text(&format!("protocol swim\nset nodes={nodes} clients=0\ncrash n2\n"));
+    assert!(open(5).search_ahead().is_none(), "a small cluster needs none");
+    let mut run = open(40);
+    run.apply(Command::Seek { to: 1 }).unwrap();
+    let time = complete(run.search_ahead().expect("a large cluster")).unwrap();
+    assert_eq!(run.timeline().tip().time(), 1, "the search does not extend the run");
+    run.apply(Command::Jump(Direction::Forward)).unwrap();
+    assert_eq!(run.now(), time);
 }

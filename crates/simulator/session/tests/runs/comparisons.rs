@@ -375,3 +375,22 @@ fn a_partition_shows_which_cap_property_a_store_gives_up() {
     assert_eq!(shown("cap", None), [Some("consistent"), Some("consistent"), Some("available")]);
     assert_eq!(shown("nothing-cut", None), [None; 3]);
 }
+
+#[test]
+fn a_prepared_edit_gives_the_same_runs() {
+    let statement = |text: &str| EditCommand::Statement(text.to_owned());
+    assert!(opened(PARTITION).prepare_edit(&statement("crash n2")).is_none(), "a short comparison needs none");
+    let long = PARTITION.replace("run 1s", "run 20s\ncursor 3s");
+    let result = |prepared: Option<&str>| {
+        let mut run = opened(&long);
+        if let Some(prepared) = prepared {
+            complete(run.prepare_edit(&statement(prepared)).expect("a long comparison"));
+        }
+        run.apply(Command::Edit(statement("crash n2"))).unwrap();
+        let cursor = run.now();
+        run.apply(Command::Seek { to: 20_000 * MS }).unwrap();
+        (cursor, run.digest(), run.scenario_text())
+    };
+    assert_eq!(result(Some("crash n2")), result(None));
+    assert_eq!(result(Some("crash n3")), result(None), "the preparation of another edit is ignored");
+}

@@ -10,7 +10,6 @@ use crate::experiments::{
 use crate::{Curve, Futures, FuturesOfStep, Jump};
 use consistory_kernel::{StepId, Time};
 use consistory_scene::{Arg, Text, text, to_f64};
-use consistory_session::scenario::slices::complete;
 use consistory_session::views::feed;
 use consistory_session::words::args::{nested, plain};
 use consistory_session::{ErrorMessage, LiveRun, Opened, Overrides, Session, SessionError, Source, open_run};
@@ -47,9 +46,9 @@ pub(crate) struct Causes {
 }
 
 impl Causes {
-    pub(crate) fn new(address: &Address) -> Result<Self, SessionError> {
+    pub(crate) async fn new(address: &Address) -> Result<Self, SessionError> {
         let futures = address.number("futures", 20..=2_000)?.unwrap_or(FUTURES);
-        let subject = complete(Subject::open(address))?;
+        let subject = Subject::open(address).await?;
         let violations = subject.violations();
         let run = subject.run;
         let no_violation = || ErrorMessage::NoViolation.error();

@@ -6,7 +6,7 @@ use crate::experiments::search::Search;
 use crate::experiments::sweep::Sweep;
 use crate::experiments::{Address, Experiment, Tool};
 use consistory_session::SessionError;
-use consistory_session::scenario::register_observations;
+use consistory_session::scenario::{register_observations, slices::complete};
 use serde::{Deserialize, Serialize};
 
 /// The description of an experiment. Equal descriptions give equal results.
@@ -31,6 +31,11 @@ impl Work {
 
     /// Checks the description and its limits, and returns the experiment without any results.
     pub fn plan(&self) -> Result<Box<dyn Experiment>, SessionError> {
+        complete(self.plan_in_slices())
+    }
+
+    /// Does the same in slices, because a search first simulates its run.
+    pub async fn plan_in_slices(&self) -> Result<Box<dyn Experiment>, SessionError> {
         register_observations();
         let address = &match self {
             Self::Address(url) => Address::parse(url)?,
@@ -38,8 +43,8 @@ impl Work {
         };
         Ok(match address.tool {
             Tool::Sweep => Box::new(Sweep::new(address)?),
-            Tool::Find => Box::new(Search::for_goal(address)?),
-            Tool::Causes => Box::new(Causes::new(address)?),
+            Tool::Find => Box::new(Search::for_goal(address).await?),
+            Tool::Causes => Box::new(Causes::new(address).await?),
             Tool::Published => Box::new(Reproduction::new(address)?),
         })
     }

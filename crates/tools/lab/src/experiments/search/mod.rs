@@ -15,7 +15,9 @@ use consistory_scene::{Arg, text};
 use consistory_session::scenario::Goal;
 use consistory_session::views::halt::Halt;
 use consistory_session::words::args::plain;
-use consistory_session::{ErrorMessage, LiveRun, Opened, Overrides, SessionError, Source, loaded_spec, open_run};
+use consistory_session::{
+    ErrorMessage, LiveRun, Opened, Overrides, SessionError, Source, loaded_spec, open_run, open_run_in_slices,
+};
 
 pub(crate) struct Search {
     seeds: crate::Search,
@@ -50,7 +52,7 @@ impl Search {
         Ok(Self::new(crate::Search::Violation(spec, target), None, 1, SEARCH_RUNS))
     }
 
-    pub(crate) fn for_goal(address: &Address) -> Result<Self, SessionError> {
+    pub(crate) async fn for_goal(address: &Address) -> Result<Self, SessionError> {
         let first_seed = address.number("seed", 0..=1_000_000_000)?.unwrap_or(1);
         let runs_max = address.number("runs", 1..=RUNS_MAX)?.unwrap_or(SEARCH_RUNS);
         let mut bounds = Bounds::default();
@@ -58,7 +60,7 @@ impl Search {
         bounds.within = address.duration("within")?.unwrap_or(bounds.within);
 
         let origin = source(address.get("run"));
-        let mut run = open_run(origin, &Overrides::default())?.session;
+        let mut run = open_run_in_slices(origin, &Overrides::default()).await?.session;
         let from = address.all("from").pop().unwrap_or("start");
         let is_from_start =
             *choose(from, &["start", "cursor"], |name| name)? == "start" || run.timeline().world().time() == 0;
@@ -80,8 +82,9 @@ impl Search {
             return Err(ErrorMessage::NoGoal.error());
         }
         let now = Overrides { until: Some(start), ..Overrides::default() };
+        let link = without_cursor(address.get("run"));
         if goal.admits(run.timeline().world())
-            && goal.is_met(open_run(source(&without_cursor(address.get("run"))), &now)?.session.timeline())
+            && goal.is_met(open_run_in_slices(source(&link), &now).await?.session.timeline())
         {
             return Err(ErrorMessage::GoalAlreadyMet.error());
         }

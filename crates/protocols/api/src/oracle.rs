@@ -7,27 +7,17 @@ use consistory_checks::{Budget, Case, History, Model, Recorder, Value, check_mod
 use consistory_kernel::{
     Edit, FaultSet, Map, Moment, OperationEvent, OperationStage, Outcome, ProcessId, ReplyOf, StepId, World,
 };
-use core::fmt;
 
 /// The reason why an oracle did not accept a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum OracleError {
     /// The run violates this requirement, named by a noun phrase such as "durability of acknowledged writes".
+    #[error("{0} is violated")]
     Violated(&'static str),
     /// The run could not be checked, for this reason.
+    #[error("not checked: {0}")]
     Excused(&'static str),
 }
-
-impl fmt::Display for OracleError {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Violated(requirement) => write!(formatter, "{requirement} is violated"),
-            Self::Excused(reason) => write!(formatter, "not checked: {reason}"),
-        }
-    }
-}
-
-impl core::error::Error for OracleError {}
 
 /// Returns [`OracleError::Violated`] with the name of a requirement unless it holds.
 pub fn require(holds: bool, requirement: &'static str) -> Result<(), OracleError> {

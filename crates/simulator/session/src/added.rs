@@ -2,7 +2,6 @@
 
 use crate::gallery::{self, GalleryItem};
 use consistory_protocol_api::{AnySpec, Registry};
-use std::fmt;
 use std::sync::{PoisonError, RwLock};
 
 /// Protocols cannot be added to the page if it is built with code splitting. `LINKS_TOOLS` identifies that build,
@@ -22,29 +21,18 @@ const NONE: Added = Added { specs: &[], gallery: None };
 static ADDED: RwLock<Added> = RwLock::new(NONE);
 
 /// Why a protocol could not be added. Each variant holds the protocol's id.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AddProtocolError {
     /// Another protocol has the same id.
+    #[error("the protocol id `{0}` is already in use; choose another")]
     DuplicateId(&'static str),
     /// The id cannot be written in a scenario or an address.
+    #[error("invalid protocol id `{0}`; use lowercase letters, digits and hyphens")]
     InvalidId(&'static str),
     /// This build cannot add protocols. That is the case only for the web page when it is built with code splitting.
+    #[error("cannot add `{0}`; build the page without the feature `split`")]
     Unsupported(&'static str),
 }
-
-impl fmt::Display for AddProtocolError {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::DuplicateId(id) => write!(formatter, "the protocol id `{id}` is already in use; choose another"),
-            Self::InvalidId(id) => {
-                write!(formatter, "invalid protocol id `{id}`; use lowercase letters, digits and hyphens")
-            }
-            Self::Unsupported(id) => write!(formatter, "cannot add `{id}`; build the page without the feature `split`"),
-        }
-    }
-}
-
-impl std::error::Error for AddProtocolError {}
 
 /// Registers a protocol for all threads. Scenarios, links, the gallery and the translations can then find it by its id.
 ///

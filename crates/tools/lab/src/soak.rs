@@ -30,7 +30,8 @@ pub struct SoakReport {
 }
 
 /// A soak run that failed.
-#[derive(Clone)]
+#[derive(Clone, thiserror::Error)]
+#[error("seed {seed}: {trouble}")]
 pub struct SoakError {
     /// Its seed.
     pub seed: u64,
@@ -48,47 +49,28 @@ impl fmt::Debug for SoakError {
     }
 }
 
-impl fmt::Display for SoakError {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "seed {}: {}", self.seed, self.trouble)
-    }
-}
-
-impl core::error::Error for SoakError {}
-
 /// The ways in which a soak run can fail.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SoakErrorKind {
     /// A safety (`Always`) property, or a requirement of the end-to-end oracle, was violated.
+    #[error("{0} is violated")]
     Violated(&'static str),
     /// The run halted at a limit.
+    #[error("the run reached its limit of {0:?}")]
     Halted(Limit),
     /// A liveness (`Eventually`) property did not hold after all faults were cleared.
+    #[error("{0} is not satisfied after fault injection ends")]
     NeverReached(&'static str),
     /// This client is still waiting although it should have timed out.
+    #[error("{0} waits for a response and never times out")]
     Waits(String),
     /// No write succeeded after all faults were cleared.
+    #[error("a write does not succeed after fault injection ends")]
     WriteFailed,
     /// A client that could reach a working majority got no response while a minority was isolated.
+    #[error("a client that can reach a live majority gets no response")]
     Unanswered,
 }
-
-impl fmt::Display for SoakErrorKind {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Violated(property) => write!(formatter, "{property} is violated"),
-            Self::Halted(limit) => write!(formatter, "the run reached its limit of {limit:?}"),
-            Self::NeverReached(property) => {
-                write!(formatter, "{property} is not satisfied after fault injection ends")
-            }
-            Self::Waits(client) => write!(formatter, "{client} waits for a response and never times out"),
-            Self::WriteFailed => write!(formatter, "a write does not succeed after fault injection ends"),
-            Self::Unanswered => write!(formatter, "a client that can reach a live majority gets no response"),
-        }
-    }
-}
-
-impl core::error::Error for SoakErrorKind {}
 
 /// Runs one soak test with the given seed and bit mask of mutants.
 pub fn soak(spec: &'static AnySpec, seed: u64, mutants: u32) -> Result<SoakReport, SoakError> {

@@ -4,7 +4,6 @@ use super::timestamps;
 use crate::eventual::last_reads::{LastReads, by_key};
 use crate::{Call, CallOutcome, Operation, TransactionId, Value};
 use std::collections::BTreeMap;
-use std::fmt;
 
 /// A client history, in invocation order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -110,37 +109,24 @@ impl History {
 }
 
 /// An event could not be added to a history.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RecordError {
     /// The process invoked an operation while its previous one was pending.
+    #[error("process {process} invokes an operation while its previous one is still pending")]
     StillWaiting {
         /// The process.
         process: u64,
     },
     /// The process has no pending operation to complete.
+    #[error("process {process} completes an operation that it never invoked")]
     NothingInvoked {
         /// The process.
         process: u64,
     },
     /// The history has more events than a `u32` position can count.
+    #[error("the history is too long")]
     TooLong,
 }
-
-impl fmt::Display for RecordError {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::StillWaiting { process } => {
-                write!(formatter, "process {process} invokes an operation while its previous one is still pending")
-            }
-            Self::NothingInvoked { process } => {
-                write!(formatter, "process {process} completes an operation that it never invoked")
-            }
-            Self::TooLong => write!(formatter, "the history is too long"),
-        }
-    }
-}
-
-impl std::error::Error for RecordError {}
 
 /// Builds a history from invocations and completions, given in real-time order.
 #[derive(Clone, Debug, Default)]

@@ -1,27 +1,19 @@
 //! Parses pseudocode, and rejects any in which the markers do not determine which lines were executed.
 
 use super::{Line, LineKind, Listing};
-use std::fmt;
 
 /// The number of spaces per level of indentation.
 const INDENT: usize = 2;
 
 /// A line of pseudocode is invalid.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("`{code}`: {remedy}")]
 pub struct ListingError {
     /// The code of the line.
     pub code: String,
     /// What to change.
     pub remedy: &'static str,
 }
-
-impl fmt::Display for ListingError {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "`{}`: {}", self.code, self.remedy)
-    }
-}
-
-impl std::error::Error for ListingError {}
 
 fn error(code: &str, remedy: &'static str) -> ListingError {
     ListingError { code: code.to_owned(), remedy }

@@ -10,7 +10,6 @@ mod words;
 use consistory_session::words::Language;
 use entries::IndexEntry;
 use ranking::Ranking;
-use std::fmt;
 
 /// The maximum length of a query, in characters.
 pub const QUERY_MAX: usize = 200;
@@ -73,16 +72,9 @@ pub struct Hit<'a> {
 }
 
 /// A query has more than [`QUERY_MAX`] characters.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("the query is longer than {QUERY_MAX} characters; search for a few keywords")]
 pub struct QueryTooLong;
-
-impl fmt::Display for QueryTooLong {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "the query is longer than {QUERY_MAX} characters; search for a few keywords")
-    }
-}
-
-impl std::error::Error for QueryTooLong {}
 
 /// The search index. Building it costs many times more than a query, so keep it between queries.
 ///

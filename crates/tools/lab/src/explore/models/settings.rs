@@ -3,7 +3,6 @@
 use super::super::{Exploration, Progress};
 use consistory_kernel::ParameterKind;
 use consistory_protocol_api::parameter::Domain;
-use core::fmt;
 
 /// Explores a model with the given settings. The other arguments are those of [`explore`](super::super::explore()).
 pub(super) type Run = fn(&Settings, u32, &mut dyn FnMut(Progress) -> bool) -> Exploration;
@@ -53,13 +52,16 @@ pub struct Settings {
 }
 
 /// Why a parameter could not be set.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SettingError {
     /// There is no such parameter. Holds the known names.
+    #[error("unknown parameter for this model; available: {}.", .0.join(", "))]
     Unknown(Vec<&'static str>),
     /// The value must be an integer in this inclusive range.
+    #[error("expected an integer from {0} to {1}.")]
     Number(u32, u32),
     /// The value must be one of these options.
+    #[error("expected one of {}.", .0.join(", "))]
     Choice(&'static [&'static str]),
 }
 
@@ -112,20 +114,6 @@ impl Settings {
         self.number(super::SYMMETRY.name) == 1
     }
 }
-
-impl fmt::Display for SettingError {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Unknown(known) => {
-                write!(formatter, "unknown parameter for this model; available: {}.", known.join(", "))
-            }
-            Self::Number(min, max) => write!(formatter, "expected an integer from {min} to {max}."),
-            Self::Choice(words) => write!(formatter, "expected one of {}.", words.join(", ")),
-        }
-    }
-}
-
-impl core::error::Error for SettingError {}
 
 #[cfg(test)]
 mod tests {

@@ -83,11 +83,7 @@ struct Inner {
     magnification: f64,
 }
 
-impl PartialEq for Renderer {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
+crate::ui::eq_by_address!(Renderer, 0);
 
 impl Renderer {
     /// Attaches the canvas to paint on.

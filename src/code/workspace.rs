@@ -72,11 +72,7 @@ impl Deref for Workspace {
     }
 }
 
-impl PartialEq for Workspace {
-    fn eq(&self, other: &Self) -> bool {
-        std::ptr::eq(self, other)
-    }
-}
+crate::ui::eq_by_address!(Workspace);
 
 /// Keeps the state of a page, and opens the run and performs the test that it asks for.
 #[hook]

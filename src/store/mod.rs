@@ -106,11 +106,7 @@ enum Mode {
 /// Handles an edit on behalf of a store.
 pub(crate) type EditHandler = Rc<dyn Fn(EditCommand)>;
 
-impl PartialEq for Store {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
+crate::ui::eq_by_address!(Store, 0);
 
 /// A handle that does not keep the store alive.
 pub(crate) struct WeakStore(Weak<Inner>);

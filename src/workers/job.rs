@@ -52,11 +52,7 @@ struct Lane {
     sent_at: f64,
 }
 
-impl PartialEq for Job {
-    fn eq(&self, other: &Self) -> bool {
-        std::ptr::eq(self, other)
-    }
-}
+crate::ui::eq_by_address!(Job);
 
 impl Job {
     /// Downloads what an experiment needs and checks it, without starting it.

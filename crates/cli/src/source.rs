@@ -5,6 +5,7 @@ use crate::output::{CliError, describe_problem, located, note, warn_about_settin
 use crate::script;
 use consistory_grading::RunSource;
 use consistory_kernel::StepId;
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_session::scenario::parse::BYTES_MAX;
 use consistory_session::{
     Command, ErrorKind, Opened, Overrides, Session, SessionError, Source, comparison, extract_fragment, find, open,
@@ -62,7 +63,7 @@ impl Loaded {
             return CliError::new(format!("{argument}: {message}"));
         }
         let name = match self {
-            Self::Address { argument, .. } => truncate(argument),
+            Self::Address { argument, .. } => shortened(argument, QUOTE_MAX),
             Self::Text { name, .. } => name.clone(),
         };
         CliError::new(located(&name, problem, &message))
@@ -87,13 +88,8 @@ fn argument_of(problem: &SessionError, overrides: &Overrides) -> Option<String> 
     }
 }
 
-/// Truncates a long link for an error message.
-fn truncate(argument: &str) -> String {
-    match argument.char_indices().nth(40) {
-        Some((end, _)) => format!("{}…", &argument[..end]),
-        None => argument.to_owned(),
-    }
-}
+/// The most characters of a link in an error message.
+const QUOTE_MAX: usize = 40;
 
 /// Resolves a SCENARIO argument.
 pub(crate) fn load(argument: &str) -> Result<Loaded, CliError> {
@@ -128,7 +124,7 @@ pub(crate) fn locate(argument: &str) -> Result<Loaded, CliError> {
     Err(CliError::new(format!(
         "SCENARIO {}: not a file, scenario id or share link; see `consistory list` for scenarios. \
          Available protocols: {protocols}.",
-        truncate(argument)
+        shortened(argument, QUOTE_MAX)
     )))
 }
 

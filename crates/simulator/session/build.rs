@@ -17,12 +17,12 @@ fn main() -> Result<(), Box<dyn Error>> {
         "src/words/analysis/words.yml",
         "src/words/export/words.yml",
     ];
-    consistory_words::compile(&files, &out.join("words.rs"))?;
-    consistory_words::compile(&files[..1], &out.join("startup_words.rs"))?;
-    consistory_words::compile(&files[1..5], &out.join("run_words.rs"))?;
-    consistory_words::compile(&["src/words/analysis/words.yml"], &out.join("analysis.rs"))?;
-    consistory_words::compile(&["src/guide/words.yml"], &out.join("guide.rs"))?;
-    consistory_words::compile(&["src/node_view/words.yml"], &out.join("node_view.rs"))?;
+    consistory_words::compile(&files, "words.rs")?;
+    consistory_words::compile(&files[..1], "startup_words.rs")?;
+    consistory_words::compile(&files[1..5], "run_words.rs")?;
+    consistory_words::compile(&["src/words/analysis/words.yml"], "analysis.rs")?;
+    consistory_words::compile(&["src/guide/words.yml"], "guide.rs")?;
+    consistory_words::compile(&["src/node_view/words.yml"], "node_view.rs")?;
     let (items, texts) = comparisons(Path::new("comparisons"))?;
     std::fs::write(out.join("comparisons.rs"), items)?;
     std::fs::write(out.join("comparison-texts.rs"), texts)?;

@@ -22,10 +22,7 @@ struct CourseEntry {
 
 fn main() -> Result<(), Box<dyn Error>> {
     let out = PathBuf::from(std::env::var("OUT_DIR")?);
-    consistory_words::compile(
-        &["src/words.yml", "src/exercise/words.yml", "src/exercise/game/words.yml"],
-        &out.join("words.rs"),
-    )?;
+    consistory_words::compile(&["src/words.yml", "src/exercise/words.yml", "src/exercise/game/words.yml"], "words.rs")?;
     let write_slice =
         |name: &str, items: &str| std::fs::write(out.join(format!("{name}.rs")), format!("&[\n{items}]\n"));
     let mut outlines = String::new();

@@ -55,11 +55,7 @@ pub(super) struct Graded {
     pub(super) wrong_answers: Option<Vec<WrongAnswer>>,
 }
 
-impl PartialEq for Graded {
-    fn eq(&self, other: &Self) -> bool {
-        std::ptr::eq(self, other)
-    }
-}
+crate::ui::eq_by_address!(Graded);
 
 #[derive(Clone, PartialEq)]
 pub(super) enum Status {

@@ -19,11 +19,7 @@ pub(crate) struct AlgorithmProps {
     pub(crate) articles: &'static [Article],
 }
 
-impl PartialEq for AlgorithmProps {
-    fn eq(&self, other: &Self) -> bool {
-        std::ptr::eq(self.articles, other.articles)
-    }
-}
+crate::ui::eq_by_address!(AlgorithmProps, articles);
 
 /// The open protocol's pseudocode and article. An embed shows only the pseudocode.
 #[component]

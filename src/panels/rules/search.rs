@@ -18,11 +18,7 @@ use yew::prelude::*;
 #[derive(Clone, Default)]
 pub(in crate::panels) struct Turn(Rc<RefCell<Option<Rc<Attempt>>>>);
 
-impl PartialEq for Turn {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
+crate::ui::eq_by_address!(Turn, 0);
 
 /// What a search shows.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

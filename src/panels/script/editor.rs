@@ -156,11 +156,7 @@ pub(super) struct Editor {
     next_focus: RefCell<Option<String>>,
 }
 
-impl PartialEq for Editor {
-    fn eq(&self, other: &Self) -> bool {
-        std::ptr::eq(self, other)
-    }
-}
+crate::ui::eq_by_address!(Editor);
 
 impl Editor {
     pub(super) fn new(store: Store, redraw: UseForceUpdateHandle) -> Self {

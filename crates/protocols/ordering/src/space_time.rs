@@ -8,6 +8,7 @@
 use consistory_kernel::{
     Flight, Map, MessageId, NodeSet, Observation, ProcessId, Protocol, StepId, StepRecord, Time, World,
 };
+use consistory_protocol_api::blocks::statistics::push_bounded;
 use consistory_protocol_api::blocks::why::nodes;
 use consistory_protocol_api::diagram::{DiagramContext, PastPartition, sides};
 use consistory_protocol_api::internal::overlay_diagram::in_flight;
@@ -116,14 +117,6 @@ impl<E, M> Default for Trace<E, M> {
     }
 }
 
-/// Appends an item, and drops the oldest if there are too many.
-fn push_bounded<T>(recent: &mut VecDeque<T>, item: T) {
-    if recent.len() == RETAINED_MAX {
-        recent.pop_front();
-    }
-    recent.push_back(item);
-}
-
 impl<E, M: Copy + PartialEq> Trace<E, M> {
     /// Starts a step, and records it if it is a crash or a restart.
     pub(super) fn begin_step<P: Protocol>(&mut self, observation: &Observation<'_, P>) {
@@ -135,7 +128,11 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
         if is_up != was_up {
             self.down = if is_up { self.down.without(node) } else { self.down.with(node) };
             let row = self.take_row(node, 0);
-            push_bounded(&mut self.status_changes, StatusChange { point: (node.index(), row), is_up, time: self.now });
+            push_bounded(
+                &mut self.status_changes,
+                RETAINED_MAX,
+                StatusChange { point: (node.index(), row), is_up, time: self.now },
+            );
         }
     }
 
@@ -152,7 +149,7 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
     fn push(&mut self, node: ProcessId, row_min: u64, data: E) -> u64 {
         let event = Rc::new(TraceEvent { node, row: self.take_row(node, row_min), data, time: self.now });
         self.latest.insert(node, Rc::clone(&event));
-        push_bounded(&mut self.events, event);
+        push_bounded(&mut self.events, RETAINED_MAX, event);
         self.row
     }
 
@@ -176,7 +173,7 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
         let is_same = |old: &&mut TraceMessage<M>| (old.from, old.sent, old.to, old.data) == (from, sent, to, data);
         match self.messages.iter_mut().find(is_same) {
             Some(old) => old.sent_at = self.now,
-            None => push_bounded(&mut self.messages, message),
+            None => push_bounded(&mut self.messages, RETAINED_MAX, message),
         }
     }
 
@@ -191,7 +188,7 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
             self.messages[index] = arrived;
         } else {
             // The message has arrived before, so this copy gets an arrow of its own.
-            push_bounded(&mut self.messages, arrived);
+            push_bounded(&mut self.messages, RETAINED_MAX, arrived);
         }
         row
     }

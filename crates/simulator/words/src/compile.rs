@@ -52,10 +52,10 @@ impl fmt::Display for CompileError {
 
 impl std::error::Error for CompileError {}
 
-/// Reads `files` and writes the Rust expression of their tables, a `consistory_words::Words`, to `out`.
-/// Cargo reruns the build script when one of the files changes.
-pub fn compile(files: &[&str], out: &Path) -> Result<(), CompileError> {
-    compile_where(files, out, &|_| true)
+/// Reads `files` and writes the Rust expression of their tables, a `consistory_words::Words`, to the file
+/// `name` in the build script's `OUT_DIR`. Cargo reruns the script when one of the files changes.
+pub fn compile(files: &[&str], name: &str) -> Result<(), CompileError> {
+    compile_where(files, &Path::new(&std::env::var_os("OUT_DIR").unwrap_or_default()).join(name), &|_| true)
 }
 
 /// Compiles like [`compile`], but only the keys that `filter` accepts. This splits words into tables that load
@@ -93,7 +93,6 @@ pub fn compile_where(files: &[&str], out: &Path, filter: &dyn Fn(&str) -> bool) 
 #[cfg(test)]
 mod tests {
     use super::{CompileError, CompileErrorKind, compile};
-    use std::path::Path;
 
     #[test]
     fn the_message_names_the_file_and_the_fix() {
@@ -108,7 +107,7 @@ mod tests {
             (&["Cargo.toml"], CompileErrorKind::Invalid, "text, once"),
             (&[], CompileErrorKind::Write, "is writable"),
         ] {
-            let error = compile(files, Path::new("missing/words.rs")).unwrap_err();
+            let error = compile(files, "missing/words.rs").unwrap_err();
             assert_eq!(error.kind, kind);
             assert!(error.to_string().ends_with(remedy), "{error}");
         }

@@ -1,6 +1,7 @@
 //! The errors for refused statements. They quote the engine's own message if a real server would refuse the statement
 //! too.
 
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_scene::{Arg, text};
 use consistory_session::SessionError;
 use consistory_transactions::isolation::language::{Refusal, Statement, TableDefinition, Tables};
@@ -126,11 +127,7 @@ fn outline(table: &TableDefinition) -> String {
 
 /// Shortens SQL for a message.
 pub(crate) fn quote(sql: impl Display) -> String {
-    let text = sql.to_string().replace('\n', " ");
-    match text.char_indices().nth(QUOTE_MAX) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text,
-    }
+    shortened(&sql.to_string().replace('\n', " "), QUOTE_MAX)
 }
 
 /// Sets an error's line and column.

@@ -8,6 +8,7 @@ use crate::table::{Line, aligned};
 use consistory_course::hand_in::WrongAnswer;
 use consistory_grading::report::{Row, csv, csv_with_credit, input_titles, table};
 use consistory_grading::{GradedRun, ItemResult, Roster, Submission, check_decided, percent};
+use consistory_protocol_api::blocks::labels::shortened;
 use serde_json::{Map, Value, json};
 
 /// The number of standard columns in the table, of which `why` is the last. The remaining ones, the digest and the
@@ -154,10 +155,7 @@ fn format_table(rows: &[Row], titles: &[&str], has_credit: bool) -> String {
     let format_cell = |(column, cell): (usize, String)| {
         let cell = cell.split_whitespace().collect::<Vec<_>>().join(" ");
         let is_shown_in_full = column == why_column && titles.is_empty();
-        match cell.char_indices().nth(CELL_MAX) {
-            Some((end, _)) if !is_shown_in_full => format!("{}…", &cell[..end]),
-            _ => cell,
-        }
+        if is_shown_in_full { cell } else { shortened(&cell, CELL_MAX) }
     };
     let line = |cells: Vec<String>| -> Line {
         let mut cells = cells.into_iter().enumerate().map(format_cell);

@@ -3,6 +3,15 @@
 use consistory_kernel::{Chunks, Map, ProcessId, Time};
 use consistory_scene::{Curve, Text};
 use core::hash::{Hash, Hasher};
+use std::collections::VecDeque;
+
+/// Appends an item, and drops the oldest if there would be more than `length_max`.
+pub fn push_bounded<T>(recent: &mut VecDeque<T>, length_max: usize, item: T) {
+    if recent.len() == length_max {
+        recent.pop_front();
+    }
+    recent.push_back(item);
+}
 
 /// A set of nodes, stored as a bit set that grows as needed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -9,9 +9,9 @@ use super::message::Message;
 use super::node::{MonitorEvent, Node};
 use super::{Cx, Mutant, Timer, why};
 use crate::ballot::Ballot;
-use consistory_kernel::{Digest, Fact, ProcessId, Response, trace};
+use consistory_kernel::{Fact, ProcessId, Response, trace};
+use consistory_protocol_api::blocks::applied_log::digest_of;
 use consistory_protocol_api::decisions::because;
-use core::hash::Hash;
 
 impl Node {
     /// Records that a value is chosen.
@@ -119,10 +119,7 @@ impl Node {
             match self.log.entry(slot).filter(|_| is_ready) {
                 Some(entry) => {
                     trace!(cx, "apply", slot);
-                    let mut digest = Digest::default();
-                    digest.word(before);
-                    entry.command.hash(&mut digest);
-                    self.chain.push(digest.value());
+                    self.chain.push(digest_of(&(before, &entry.command)));
                     self.applied = slot;
                     self.execute(cx, entry.command);
                 }

@@ -11,6 +11,7 @@ use consistory_protocol_api::Message;
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::causality::{OriginLog, VectorClock};
 use consistory_protocol_api::blocks::deduplication::DedupTable;
+use consistory_protocol_api::blocks::statistics::push_bounded;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_protocol_api::internal::actors;
 use consistory_scene::{Text, text};
@@ -456,10 +457,7 @@ impl<D: Datatype> Node<D> {
     }
 
     fn buffer_delta(&mut self, delta: Rc<State<D>>) {
-        if self.deltas.len() == DELTAS_MAX {
-            self.deltas.pop_front();
-        }
-        self.deltas.push_back(delta);
+        push_bounded(&mut self.deltas, DELTAS_MAX, delta);
     }
 
     fn schedule_sync(cx: &mut Cx<'_, Crdt<D>>) {

@@ -6,6 +6,7 @@ use super::node::{LocalSnapshot, MonitorEvent, SnapshotId};
 use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Time};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::causality::VectorClock;
+use consistory_protocol_api::blocks::statistics::push_bounded;
 use consistory_protocol_api::properties;
 use std::collections::VecDeque;
 
@@ -76,10 +77,11 @@ impl Observer<ChandyLamport> for Monitor {
                 MonitorEvent::Deposited(amount) => history.deposited += amount,
                 MonitorEvent::Paid(to, number, _) => {
                     history.sent.raise(to, number);
-                    if payments.len() == PAYMENTS_SHOWN_MAX {
-                        payments.pop_front();
-                    }
-                    payments.push_back(Payment { from: me, to, number, sent_at: observation.time, arrived_at: None });
+                    push_bounded(
+                        payments,
+                        PAYMENTS_SHOWN_MAX,
+                        Payment { from: me, to, number, sent_at: observation.time, arrived_at: None },
+                    );
                 }
                 MonitorEvent::Received(from, number, _) => {
                     history.received.raise(from, number);

@@ -5,6 +5,7 @@ use super::node::Node;
 use super::{CACHE, Cache, FIRST_SERVER, PRIMARY};
 use consistory_kernel::{Map, Observation, ProcessId, Time};
 use consistory_protocol_api::blocks::kv::Key;
+use consistory_protocol_api::blocks::statistics::push_bounded;
 use core::ops::Range;
 use std::collections::VecDeque;
 
@@ -31,10 +32,7 @@ impl<T: Copy + PartialEq> Changes<T> {
     fn set(&mut self, time: Time, value: Option<T>) -> bool {
         let has_changed = self.current().map(|(_, current)| current) != value;
         if has_changed {
-            if self.0.len() == CHANGES_MAX {
-                self.0.pop_front();
-            }
-            self.0.push_back((time, value));
+            push_bounded(&mut self.0, CHANGES_MAX, (time, value));
         }
         has_changed
     }

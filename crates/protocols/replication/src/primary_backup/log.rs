@@ -1,9 +1,9 @@
 //! The replicated log. Entries are indexed from 1, and each has a digest of the log up to it.
 
-use consistory_kernel::{Chunks, Digest, ProcessId};
+use consistory_kernel::{Chunks, ProcessId};
+use consistory_protocol_api::blocks::applied_log::digest_of;
 use consistory_protocol_api::blocks::kv::Op;
 use consistory_protocol_api::blocks::raft::log::Command;
-use core::hash::Hash;
 
 /// A primary's term. Epochs are ordered by round and then by node, so no two candidates claim the same one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -59,10 +59,8 @@ pub(crate) struct Log {
 impl Log {
     /// Appends an entry at the next index.
     pub(crate) fn append(&mut self, entry: LogEntry) {
-        let mut digest = Digest::default();
-        digest.word(self.prefix_digest(self.last_index()));
-        entry.hash(&mut digest);
-        self.slots.push(Slot { entry, chain: digest.value() });
+        let chain = digest_of(&(self.prefix_digest(self.last_index()), &entry));
+        self.slots.push(Slot { entry, chain });
     }
 
     /// Removes the entry at `index` and all that follow it.

@@ -9,6 +9,7 @@ use super::layout::Shard;
 use super::message::{ReadId, TxnId};
 use super::node::Report;
 use consistory_kernel::{Map, Observation, ProcessId};
+use consistory_protocol_api::blocks::statistics::push_bounded;
 use std::collections::VecDeque;
 
 /// A stall is this many premature timeouts without a success. One is not enough, since a single delayed message can
@@ -94,10 +95,7 @@ impl Stalls {
         if number <= timeouts.last_success {
             return;
         }
-        if timeouts.unanswered.len() == UNANSWERED_MAX {
-            timeouts.unanswered.pop_front();
-        }
-        timeouts.unanswered.push_back((server, wait));
+        push_bounded(&mut timeouts.unanswered, UNANSWERED_MAX, (server, wait));
     }
 
     fn record_late_response(&mut self, server: ProcessId, shard: Shard, wait: Wait) {

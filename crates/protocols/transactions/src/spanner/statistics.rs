@@ -4,6 +4,7 @@ use super::Spanner;
 use super::clock::{Clock, Interval};
 use super::node::{Phase, Report};
 use consistory_kernel::{Map, Observation, ProcessId, Time};
+use consistory_protocol_api::blocks::statistics::push_bounded;
 use std::collections::VecDeque;
 
 /// The number of phases that are kept for each client, and of exchanges for each server.
@@ -32,13 +33,6 @@ pub(super) struct Statistics {
     pub(super) wounds: u64,
 }
 
-fn push<T>(recent: &mut VecDeque<T>, item: T) {
-    if recent.len() == KEPT {
-        recent.pop_front();
-    }
-    recent.push_back(item);
-}
-
 impl Statistics {
     pub(super) fn observe(&mut self, observation: &Observation<'_, Spanner>) {
         let server = observation.changed;
@@ -55,10 +49,14 @@ impl Statistics {
                         *sum += time.saturating_sub(wait.time);
                         *count += 1;
                     }
-                    push(phases, Change { time, server, phase });
+                    push_bounded(phases, KEPT, Change { time, server, phase });
                 }
                 Report::Synchronised(clock, before) => {
-                    push(self.exchanges.entry(server).or_default(), Synchronisation { time, clock, before });
+                    push_bounded(
+                        self.exchanges.entry(server).or_default(),
+                        KEPT,
+                        Synchronisation { time, clock, before },
+                    );
                 }
                 Report::Wounded => self.wounds += 1,
                 Report::Finished(..)
@@ -78,7 +76,7 @@ impl Statistics {
         };
         for phases in self.phases.values_mut() {
             if phases.back().is_some_and(|last| last.server == server && is_interrupted(last)) {
-                push(phases, Change { time, server, phase: Phase::Ended });
+                push_bounded(phases, KEPT, Change { time, server, phase: Phase::Ended });
             }
         }
     }

@@ -10,6 +10,7 @@ use consistory_histories::{
     UniqueIds, Workload, parse_value,
 };
 use consistory_kernel::{ProcessId, Time};
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_scene::{Arg, OperationState, Text, text};
 use std::collections::BTreeMap;
 
@@ -418,8 +419,5 @@ pub(super) fn value_text(value: &Value) -> String {
 }
 
 pub(super) fn truncated(label: &str) -> String {
-    match label.char_indices().nth(LABEL_CHARS_MAX) {
-        Some((end, _)) => format!("{}…", &label[..end]),
-        None => label.to_owned(),
-    }
+    shortened(label, LABEL_CHARS_MAX)
 }

@@ -4,6 +4,7 @@ use super::recording::{LOG_BYTES_MAX, recorded_size};
 use crate::contract::abridged;
 use crate::raft::Printed;
 use consistory_kernel::ProcessId;
+use consistory_protocol_api::blocks::statistics::push_bounded;
 use std::collections::{BTreeMap, VecDeque};
 
 /// The length to which a line is cut, in characters.
@@ -34,10 +35,7 @@ impl LogLimit {
             return Some(line);
         }
         let held = self.held.entry(node).or_default();
-        if held.len() == HELD_MAX {
-            held.pop_front();
-        }
-        held.push_back(line);
+        push_bounded(held, HELD_MAX, line);
         let is_first_held = held.len() == 1;
         is_first_held.then(|| "(further logs are omitted)".to_owned())
     }

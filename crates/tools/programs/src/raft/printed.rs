@@ -1,12 +1,12 @@
 //! [`Printed`]: a record in the JSON form that programs print, and its conversion to a [`Record`].
 
 use super::record::{Members, Position, Record, RecordedEntry, Role, Source, Suffix, TERM_MAX, Vote};
-use consistory_kernel::{Digest, ProcessId};
+use consistory_kernel::ProcessId;
+use consistory_protocol_api::blocks::applied_log::digest_of;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 use std::collections::BTreeSet;
-use std::hash::Hash;
 
 /// The key that marks a record.
 const MARKER: &str = "\"raft\"";
@@ -125,7 +125,7 @@ impl Printed {
 
     /// Returns a digest of the field `boot`, which differs after each restart of the node.
     pub(crate) fn boot(&self) -> Option<u64> {
-        id(&self.boot).map(digest)
+        id(&self.boot).as_ref().map(digest_of)
     }
 
     pub(crate) fn sequence_number(&self) -> Option<u64> {
@@ -191,12 +191,6 @@ fn id(value: &Value) -> Option<String> {
     }
 }
 
-fn digest(value: impl Hash) -> u64 {
-    let mut digest = Digest::default();
-    value.hash(&mut digest);
-    digest.value()
-}
-
 fn index(value: &Value) -> Option<u32> {
     value.as_u64()?.try_into().ok().filter(|index| *index <= INDEX_MAX)
 }
@@ -254,6 +248,6 @@ fn members(value: &Value) -> Option<Members> {
     let ids: BTreeSet<String> = list.iter().map(id).collect::<Option<_>>()?;
     let count = ids.len().try_into().ok()?;
     // `Members` has room for only 32 of the digest's 64 bits.
-    let upper_half_of_digest = digest(ids) >> u32::BITS;
+    let upper_half_of_digest = digest_of(&ids) >> u32::BITS;
     Some(Members { count, digest: upper_half_of_digest.try_into().ok()? })
 }

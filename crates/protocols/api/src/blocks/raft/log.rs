@@ -1,7 +1,8 @@
 //! The replicated log. Entries are numbered from 1, and each stores a digest of the log up to its index.
 
+use crate::blocks::applied_log::digest_of;
 use crate::blocks::kv::Op;
-use consistory_kernel::{Chunks, Digest, ProcessId};
+use consistory_kernel::{Chunks, ProcessId};
 use core::hash::Hash;
 use std::rc::Rc;
 
@@ -52,10 +53,7 @@ const DIGEST_STRIDE: usize = 8;
 
 /// Extends the digest of a prefix by the next entry.
 fn extend_chain<C: Hash>(chain: u64, entry: &RaftEntry<C>) -> u64 {
-    let mut digest = Digest::default();
-    digest.word(chain);
-    entry.hash(&mut digest);
-    digest.value()
+    digest_of(&(chain, entry))
 }
 
 /// A server's log. Compacted entries are retained only for the property monitor: the protocol reads nothing of them but

@@ -10,10 +10,10 @@
 
 use super::traffic::{Hop, Point, Traffic};
 use crate::contract::{HEADER, Message, Op};
-use consistory_kernel::{Digest, Time};
+use consistory_kernel::Time;
+use consistory_protocol_api::blocks::applied_log::digest_of;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
-use std::hash::Hash;
 
 /// The greatest length of a nested array that is treated as a tuple. Each position in a tuple is a place of its own.
 const TUPLE_MAX: usize = 4;
@@ -36,9 +36,7 @@ enum Part<'a> {
 
 impl Place {
     fn join(self, part: &Part<'_>) -> Self {
-        let mut digest = Digest::default();
-        (self.0, part).hash(&mut digest);
-        Self(digest.value())
+        Self(digest_of(&(self.0, part)))
     }
 }
 

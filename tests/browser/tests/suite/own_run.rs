@@ -268,7 +268,7 @@ pub(crate) fn long_changes_take_effect_in_their_order(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
-    page.open_scenario("protocol swim\nset nodes=40 clients=0\ncrash n2\ncursor 1ms");
+    page.open_scenario("protocol heartbeats\nset nodes=20\ncrash n2\ncursor 1ms");
     browser.execute("performance.now = () => 20 * Date.now()", &[]); // Any machine now needs many tasks.
     browser.focus("slider", "Simulation time");
     browser.press_chord(&Key::Shift, Key::Right.value());

@@ -110,9 +110,9 @@ fn notable_events_can_be_visited_in_both_directions() {
 
 #[test]
 fn a_search_ahead_finds_the_time_of_a_jump() {
-    let open = |nodes| super::sandbox::open_text(&format!("protocol swim\nset nodes={nodes} clients=0\ncrash n2\n"));
+    let open = |nodes| super::sandbox::open_text(&format!("protocol heartbeats\nset nodes={nodes}\ncrash n2\n"));
     assert!(open(5).search_ahead().is_none(), "a small cluster needs none");
-    let mut run = open(40);
+    let mut run = open(20);
     run.apply(Command::Seek { to: 1 }).unwrap();
     let time = complete(run.search_ahead().expect("a large cluster")).unwrap();
     assert_eq!(run.timeline().tip().time(), 1, "the search does not extend the run");

@@ -38,14 +38,24 @@ impl Store {
         if !self.is_changing() && self.read(|session| session.prepare_edit(edit)).is_none() {
             return false;
         }
-        let (edit, request) = (edit.clone(), self.0.open_requests.get());
+        let target = |store: &Self| (store.run_id(), store.0.open_requests.get());
+        let (edit, run, time) = (edit.clone(), target(self), self.read(|session| session.now()));
         self.in_order(async move |store| {
-            // Opening another run cancels it.
-            let is_wanted = || store.0.open_requests.get() == request;
-            if let Some(preparation) = store.read(|session| session.prepare_edit(&edit)) {
+            // Asking for another run cancels it.
+            let is_wanted = || target(&store) == run;
+            // The edit belongs to the time of the click, and the user may move the cursor while it waits.
+            let returns_to_time = || {
+                if is_wanted() && store.read(|session| session.now()) != time {
+                    store.apply(Command::Seek { to: time });
+                }
+                is_wanted()
+            };
+            if returns_to_time()
+                && let Some(preparation) = store.read(|session| session.prepare_edit(&edit))
+            {
                 store.with_loading_notice(in_short_tasks(preparation, &is_wanted)).await;
             }
-            if is_wanted()
+            if returns_to_time()
                 && let Err(problem) = store.edit_now(edit)
             {
                 store.show_problem(problem);

@@ -256,12 +256,13 @@ pub(crate) fn a_long_run_is_replayed_over_several_frames(engine: Engine) {
 }
 
 pub(crate) fn long_changes_take_effect_in_their_order(engine: Engine) {
-    // Returns whether the first crash had changed the link before the second was asked for.
+    // Returns whether the first crash had changed the link before the second was asked for. Then moves the cursor.
     const CRASH_TWO: &str = "const link = () => document.documentElement.dataset.link, before = link();
         const crash = (node) => document.querySelector(`[aria-label='Actions for ${node}'] button`).click();
         crash('n2');
         const isApplied = link() !== before;
         crash('n3');
+        document.querySelector('.scrubber').dispatchEvent(new KeyboardEvent('keydown', { key: 'Home', bubbles: true }));
         return isApplied";
     const UNDO_TWICE: &str = "const press = { key: 'z', ctrlKey: true, bubbles: true };
         for (const _ of [1, 2]) document.body.dispatchEvent(new KeyboardEvent('keydown', press));";
@@ -281,6 +282,7 @@ pub(crate) fn long_changes_take_effect_in_their_order(engine: Engine) {
     browser.wait_for_element(".versus-run [aria-label='Actions for n3'] button");
     assert_eq!(browser.execute(CRASH_TWO, &[]), false);
     wait_for_condition(&browser, "/crash n2.*crash n3/s.test(document.querySelector('.versus-script').textContent)");
+    assert_eq!(page.position().time_us, unedited.time_us, "the crashes happen at the time of the clicks");
     browser.execute(UNDO_TWICE, &[]);
     page.wait_for_position("the comparison without both crashes", |position| *position == unedited);
     page.assert_no_errors();

@@ -2,7 +2,7 @@
 
 use super::command_form::{command_input, example_button};
 use super::new_client::{self, Side};
-use crate::store::{Store, ViewChange};
+use crate::store::{Store, View, ViewChange};
 use crate::ui::elements::empty;
 use crate::ui::form::{Choice, input_value, label, labelled_choices, primary_button};
 use crate::ui::hooks::{Watch, state_updater, use_store};
@@ -10,7 +10,7 @@ use consistory_kernel::{ProcessId, ProcessStatus};
 use consistory_scene::{Scene, text};
 use consistory_session::sandbox::first_update;
 use consistory_session::scenario::spelling::{standard_operation, with_suggestion};
-use consistory_session::{Command, EditCommand, LiveRun, Selection, SessionError, check_operation};
+use consistory_session::{Command, EditCommand, LiveRun, SessionError, check_operation};
 use yew::prelude::*;
 
 /// The values of the form.
@@ -23,10 +23,7 @@ struct Draft {
 
 impl Draft {
     fn new(store: &Store, scene: &Scene) -> Option<Self> {
-        let chosen = match store.read_view(|view| view.selection) {
-            Some(Selection::Process(id)) => Some(id),
-            Some(Selection::Message(_) | Selection::Step(_) | Selection::Entry(..)) | None => None,
-        };
+        let chosen = store.read_view(View::selected_process);
         let client = scene.clients.iter().find(|client| Some(client.id) == chosen).or(scene.clients.first())?;
         let target = chosen.filter(|id| scene.card(*id).is_some_and(|card| card.status != ProcessStatus::Crashed));
         let operation = first_update(store.read(|session| session.forms()))?;

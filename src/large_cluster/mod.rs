@@ -10,7 +10,7 @@ use crate::browser::media::on_colour_scheme_change;
 use crate::cluster::palette::Palette;
 use crate::cluster::{distance, pointer_position, rules_off};
 use crate::store::view::{SPEED_DEFAULT, SPEED_FOR_LONG_RUNS};
-use crate::store::{Store, ViewChange};
+use crate::store::{Store, View, ViewChange};
 use crate::ui::elements::{button, toggle_button};
 use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
 use consistory_kernel::ProcessId;
@@ -366,10 +366,7 @@ impl CanvasLayer {
 }
 
 fn selected(store: &Store) -> Option<ProcessId> {
-    match store.read_view(|view| view.selection) {
-        Some(Selection::Process(id)) => Some(id),
-        Some(Selection::Message(_) | Selection::Step(_) | Selection::Entry(..)) | None => None,
-    }
+    store.read_view(View::selected_process)
 }
 
 fn select(store: &Store, id: Option<ProcessId>) {

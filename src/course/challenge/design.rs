@@ -12,6 +12,7 @@ use consistory_course::{Finding, Score};
 use consistory_grading::Trial;
 use consistory_kernel::ParameterKind;
 use consistory_scene::{Arg, Text, text};
+use consistory_session::scenario::assignments;
 use consistory_session::words::args::plain;
 use consistory_session::{SessionError, Topics};
 use gloo::timers::callback::Timeout;
@@ -107,8 +108,7 @@ pub(super) fn Design(task: &Task) -> Html {
 
 /// Returns a choice in the form in which it is stored.
 fn settings(choice: &Choice) -> String {
-    let settings: Vec<String> = choice.iter().map(|(name, value)| format!("{name}={value}")).collect();
-    format!("set {}", settings.join(" "))
+    format!("set {}", assignments(choice))
 }
 
 /// Shows the run of a choice on one seed.

@@ -10,7 +10,7 @@ use consistory_lab::explore::{
 use consistory_lab::share_link;
 use consistory_protocol_api::{AnySetup, AnySpec};
 use consistory_session::protocol_ids;
-use consistory_session::scenario::{parameters, setting_notices};
+use consistory_session::scenario::{assignments, parameters, setting_notices};
 use serde_json::{Value, json};
 use std::time::Instant;
 
@@ -197,9 +197,8 @@ fn to_json(explored: &Exploration, scope: &Scope, scenario: Option<&str>, second
 fn format_text(explored: &Exploration, scope: &Scope) -> String {
     let Exploration { distinct, generated, depth, .. } = explored;
     let extent = if explored.complete { "search complete within the bounds" } else { "search incomplete" };
-    let bounds: Vec<String> = scope.bounds.iter().map(|(name, value)| format!("{name}={value}")).collect();
     let mut lines = vec![format!("{distinct} distinct states, {generated} generated, depth {depth}: {extent}.")];
-    lines.push(format!("Bounds: {}.", bounds.join(" ")));
+    lines.push(format!("Bounds: {}.", assignments(&scope.bounds)));
     if !explored.checked.is_empty() {
         lines.push(format!("Invariants checked: {}.", explored.checked.join(", ")));
     }

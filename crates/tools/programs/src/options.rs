@@ -1,10 +1,11 @@
 //! [`Options`]: the cluster, the load, the faults and the goals of a test.
 
 use crate::challenge::Challenge;
-use crate::contract::{Topology, Workload, abridged};
+use crate::contract::{Topology, Workload};
 use crate::testing::Schedule;
 use consistory_checks::Isolation;
 use consistory_kernel::{Latency, MS, PPM, Time};
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::notation::parse_duration;
 use consistory_scene::{Text, text};
 use consistory_session::SessionError;
@@ -199,7 +200,7 @@ impl Options {
             given,
         };
         if let Some(name) = reader.0.keys().next() {
-            return Err(SessionError::new(text!("program.option.unknown", name = plain(abridged(name, 40)))));
+            return Err(SessionError::new(text!("program.option.unknown", name = plain(shortened(name, 40)))));
         }
         if options.gap.is_some_and(|gap| options.time_limit / gap > REQUESTS_MAX) {
             return Err(SessionError::new(text!("program.option.requests", max = plain(REQUESTS_MAX))));
@@ -293,7 +294,7 @@ impl Reader {
     fn take<T>(&mut self, name: &str, allowed: &str, parse: impl Fn(&str) -> Option<T>) -> Read<T> {
         let Some(value) = self.0.remove(name) else { return Ok(None) };
         let text = text!("program.option.value", name = plain(name), allowed = plain(allowed));
-        parse(&value).map(Some).ok_or_else(|| SessionError::new(text.with("value", plain(abridged(&value, 40)))))
+        parse(&value).map(Some).ok_or_else(|| SessionError::new(text.with("value", plain(shortened(&value, 40)))))
     }
 
     fn integer<T: FromStr + Display + Ord>(&mut self, name: &str, range: RangeInclusive<T>) -> Read<T> {
@@ -339,7 +340,7 @@ impl Reader {
         let Some(names) = self.0.remove("consistency-models") else { return Ok(None) };
         let unknown = |name: &str| {
             let known: Vec<&str> = Isolation::ALL.iter().map(|model| model.id()).collect();
-            let text = text!("program.txn.model", name = plain(abridged(name, 40)));
+            let text = text!("program.txn.model", name = plain(shortened(name, 40)));
             SessionError::new(text.with("allowed", plain(known.join(", "))))
         };
         let mut models = Vec::new();

@@ -20,6 +20,7 @@ use crate::seeds::Shard;
 use crate::source::{self, Loaded};
 use crate::tally::Tally;
 use consistory_lab::{Grid, SeedOutcome, property_metrics, run_seed};
+use consistory_session::scenario::assignments;
 use consistory_session::views::metrics::measure;
 use consistory_session::{LiveRun, Opened, Overrides, open_run};
 use equal_rows::Digests;
@@ -160,7 +161,7 @@ impl<'a> Plan<'a> {
         let all = (0..points.len()).flat_map(|point| shard.select(arguments.seeds).map(move |seed| (point, seed)));
         for_each_in_order(all, work, |(point, seed, result)| {
             let mut outcome = result.map_err(|problem| {
-                let run = format!("{} seed {seed}", points::describe(&points[point]));
+                let run = format!("{} seed {seed}", assignments(&points[point]));
                 let error = loaded.error_for(&problem, &overrides[point]);
                 CliError::new(format!("{} (with {})", error.message(), run.trim_start()))
             })?;

@@ -2,15 +2,11 @@
 
 use super::totals::{COLUMNS, Totals, cell};
 use crate::table::{Line, aligned};
+use consistory_session::scenario::assignments;
 use serde_json::{Map, Value, json};
 
 /// The names and values of the varied parameters at one point of a sweep.
 pub(super) type Settings = Vec<(String, String)>;
-
-/// Formats settings as `loss=5% nodes=3`.
-pub(super) fn describe(settings: &Settings) -> String {
-    settings.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
-}
 
 /// The totals of each point. A sweep that varies nothing has one point, without settings.
 pub(super) struct Points(pub(super) Vec<(Settings, Totals)>);
@@ -50,7 +46,7 @@ impl Points {
     pub(super) fn notes(&self) -> Vec<String> {
         let mut notes = Vec::new();
         for (settings, totals) in &self.0 {
-            let prefix = if settings.is_empty() { String::new() } else { format!("With {}, ", describe(settings)) };
+            let prefix = if settings.is_empty() { String::new() } else { format!("With {}, ", assignments(settings)) };
             notes.extend(totals.notes().iter().map(|note| format!("{prefix}{note}")));
         }
         notes

@@ -1,6 +1,6 @@
 //! Display names for the systems in a comparison.
 
-use super::text::assignments;
+use crate::scenario::assignments;
 use crate::scenario::parameters::ParameterInfo;
 use crate::words::args::list;
 use consistory_kernel::{Choice, ParameterKind};

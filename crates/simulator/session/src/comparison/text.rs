@@ -5,7 +5,7 @@ use crate::SessionError;
 use crate::api::{Comparison, Participant, ScriptStep};
 use crate::scenario::parse::{Setting, Statement, Tokens, line};
 use crate::scenario::spelling::standard_statement;
-use crate::scenario::{Caption, CustomText};
+use crate::scenario::{Caption, CustomText, assignments};
 use consistory_kernel::Time;
 use consistory_protocol_api::notation::duration_text;
 
@@ -101,9 +101,4 @@ fn caption(step: &ScriptStep) -> Option<CustomText> {
         Statement::Say(Caption::Own(custom)) => Some(custom),
         _ => None,
     }
-}
-
-/// Formats settings as `nodes=5 loss=2%`.
-pub(crate) fn assignments(settings: &[(String, String)]) -> String {
-    settings.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
 }

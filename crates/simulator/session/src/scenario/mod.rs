@@ -47,7 +47,7 @@ pub use keyword::Keyword;
 pub use observations::{OBSERVATIONS, is_undecided, measured_value, register_observations};
 pub use parse::{Expected, Line, Script, Statement};
 pub(crate) use print::stable_statement;
-pub use print::{moment_text, print, statement};
+pub use print::{assignments, moment_text, print, statement};
 pub(crate) use setting_notices::run_notices;
 pub use setting_notices::{SettingNotice, setting_notices};
 pub use transcript::transcript;

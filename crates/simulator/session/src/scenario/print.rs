@@ -6,6 +6,7 @@ use crate::scenario::{notation, parameters};
 use consistory_kernel::{Body, Edit, MessageAction, Moment, PlayMode, ProcessId, RuleState, Time};
 use consistory_protocol_api::notation::{duration_text, latency_text, percent_text};
 use consistory_protocol_api::{AnySetup, Recording};
+use std::fmt::Display;
 
 /// The standard and the released spelling of a renamed option.
 const RENAMED_OPTION: (&str, &str) = ("spare=none", "spare=nobody");
@@ -23,9 +24,7 @@ pub fn print(
     if let Some(title) = title {
         push(&mut text, &format!("title {title}"));
     }
-    let settings = parameters::differences(setup);
-    let settings: Vec<String> = settings.into_iter().map(|(name, value)| format!("{name}={value}")).collect();
-    push(&mut text, &format!("set {}", settings.join(" ")));
+    push(&mut text, &format!("set {}", assignments(&parameters::differences(setup))));
     for (number, mutant) in setup.spec.mutants.iter().enumerate() {
         if setup.mutants >> number & 1 == 1 {
             push(&mut text, &format!("mutant {}", mutant.id));
@@ -181,4 +180,9 @@ fn act_statement(act: MessageAction, message: &str) -> String {
         MessageAction::Duplicate => format!("duplicate {message}"),
         MessageAction::Delay(by) => format!("delay {message} {}", duration_text(by)),
     }
+}
+
+/// Formats settings as `nodes=5 loss=2%`.
+pub fn assignments(settings: &[(impl Display, impl Display)]) -> String {
+    settings.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
 }

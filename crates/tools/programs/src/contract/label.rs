@@ -1,6 +1,7 @@
 //! The labels of a program's messages: the `type`, and as much of the payload as fits.
 
-use super::message::{Message, abridged};
+use super::message::Message;
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::notation::is_control;
 use consistory_scene::Text;
 use std::fmt::{self, Display, Write};
@@ -44,7 +45,7 @@ pub(super) fn label(name: &str, fields: &[(&str, impl Display)]) -> Text {
         }
         label = longer;
     }
-    Text::plain(abridged(&label, LENGTH_MAX).replace(is_control, " "))
+    Text::plain(shortened(&label, LENGTH_MAX).replace(is_control, " "))
 }
 
 /// Formats only the beginning of a value. The formatting stops after `LENGTH_MAX + 1` characters. The extra character

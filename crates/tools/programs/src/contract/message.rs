@@ -1,6 +1,7 @@
 //! Messages: one JSON object with `src`, `dest` and `body` per line.
 
 use consistory_checks::Value;
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_scene::{Text, text};
 use consistory_session::words::args::plain;
 use serde::Deserialize;
@@ -56,7 +57,7 @@ impl Message {
 
     /// Returns the name under which its `type` is shown.
     pub(crate) fn short_name(&self) -> String {
-        if self.name.is_empty() { "…".to_owned() } else { abridged(&self.name, 24) }
+        if self.name.is_empty() { "…".to_owned() } else { shortened(&self.name, 24) }
     }
 
     /// Returns an error that quotes this message.
@@ -95,7 +96,7 @@ fn malformed(text: &str, error: &serde_json::Error) -> Text {
 }
 
 fn quoting(key: &'static str, output: &str) -> Text {
-    text!(key, output = plain(abridged(output, 300)))
+    text!(key, output = plain(shortened(output, 300)))
 }
 
 /// Formats a message. The names need no escapes.
@@ -140,9 +141,4 @@ pub(super) fn value(json: &RawValue) -> Option<Value> {
             Value::set(pairs.collect::<Option<Vec<_>>>()?)
         }
     })
-}
-
-/// Returns at most so many characters of a text, with an ellipsis if there are more.
-pub(crate) fn abridged(text: &str, characters: usize) -> String {
-    text.char_indices().nth(characters).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }

@@ -14,7 +14,7 @@ pub(crate) use json::AsJson;
 pub(crate) use label::HEADER;
 pub(crate) use log::{LogOp, Offsets, records};
 pub use message::LINE_BYTES_MAX;
-pub(crate) use message::{Message, abridged, envelope, with_id};
+pub(crate) use message::{Message, envelope, with_id};
 pub(crate) use operation::Op;
 pub(crate) use scan::Scan;
 pub(crate) use services::{SERVICES, Services};

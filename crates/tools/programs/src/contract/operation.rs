@@ -3,7 +3,7 @@
 use super::json::AsJson;
 use super::label::label;
 use super::log::{LogOp, Positions};
-use super::message::{Message, abridged, field, value};
+use super::message::{Message, field, value};
 use super::transaction::Transaction;
 use super::workload::Workload;
 use crate::options::{Options, Version};
@@ -12,6 +12,7 @@ use Op::{Add, AddElement, Broadcast, Log, Subtract, Write};
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{Operation, RequestError};
 use consistory_protocol_api::ClientOp;
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_scene::Text;
 use consistory_session::words::args::plain;
 use serde_json::Value as Json;
@@ -120,10 +121,10 @@ impl Op {
         match self {
             _ if self.has_no_result() => self.to_string(),
             Self::Txn(transaction) => {
-                abridged(&transaction.format_with_reads(result), self.to_string().len() + characters)
+                shortened(&transaction.format_with_reads(result), self.to_string().len() + characters)
             }
-            Self::Log(op) => format!("{self} → {}", abridged(&op.result_text(result), characters)),
-            _ => format!("{self} → {}", abridged(&self.result_json(result).to_string(), characters)),
+            Self::Log(op) => format!("{self} → {}", shortened(&op.result_text(result), characters)),
+            _ => format!("{self} → {}", shortened(&self.result_json(result).to_string(), characters)),
         }
     }
 
@@ -309,7 +310,7 @@ impl ClientOp for Op {
     fn reply_text(reply: &Value) -> String {
         // An empty set is either a read without elements or an empty object. The operation is unknown here, so assume
         // the read, which is much more common.
-        if *reply == Value::set([]) { "[]".to_owned() } else { abridged(&AsJson(reply).to_string(), 200) }
+        if *reply == Value::set([]) { "[]".to_owned() } else { shortened(&AsJson(reply).to_string(), 200) }
     }
 }
 

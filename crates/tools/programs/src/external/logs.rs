@@ -1,9 +1,9 @@
 //! [`LogLimit`]: limits how much of the processes' log output a run keeps.
 
 use super::recording::{LOG_BYTES_MAX, recorded_size};
-use crate::contract::abridged;
 use crate::raft::Printed;
 use consistory_kernel::ProcessId;
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::blocks::statistics::push_bounded;
 use std::collections::{BTreeMap, VecDeque};
 
@@ -29,7 +29,7 @@ impl LogLimit {
         // A program can print its Raft state as a marked line. Such a line is not cut, because after a restart it
         // contains the node's whole Raft log.
         let is_kept_whole = self.bytes < LOG_BYTES_MAX && Printed::is_marked(line);
-        let line = if is_kept_whole { line.to_owned() } else { abridged(line, LINE_MAX) };
+        let line = if is_kept_whole { line.to_owned() } else { shortened(line, LINE_MAX) };
         if self.bytes < LOG_BYTES_MAX {
             self.bytes += recorded_size(&line);
             return Some(line);

@@ -5,10 +5,10 @@
 //! - A large cluster is a grid with one disc for each node.
 
 use super::{Host, Node};
-use crate::contract::abridged;
 use crate::raft::figure;
 use crate::script::Shown;
 use consistory_kernel::{ProcessId, World};
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_scene::diagram::{Arrangement, Block, CardDetail, Diagram, Mesh, Peer};
 use consistory_scene::layout::Point;
@@ -69,7 +69,7 @@ impl Shown {
         }
         // The caption is the node's role. Without a role, it is the name of the node's first field.
         if let Some(state) = self.role.as_ref().or(self.fields.first().map(|(name, _)| name)) {
-            peer = peer.state(Text::plain(abridged(state, STATE_MAX)));
+            peer = peer.state(Text::plain(shortened(state, STATE_MAX)));
         }
         // While all numbers are still 0, no node is ahead.
         let has_highest_number = highest.is_some_and(|highest| highest > 0) && self.number() == highest;

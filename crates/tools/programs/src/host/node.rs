@@ -2,10 +2,11 @@
 
 use super::reporter::{Reporter, Trigger};
 use super::{Content, Disk, Host, Instruction, Log, Output, Program, Timer, Unsuccessful};
-use crate::contract::{Message, Op, SERVICES, Workload, abridged, envelope, with_id};
+use crate::contract::{Message, Op, SERVICES, Workload, envelope, with_id};
 use crate::options::{SECOND, Version};
 use crate::script::{Effect, Fault, FaultKind, Shown, State};
 use consistory_kernel::{Chunks, Cx, Event, Latency, Map, MarkKind, ProcessId, Request, RequestError, Response, Time};
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::{Text, text};
 use consistory_session::words::args::plain;
@@ -272,11 +273,11 @@ impl Server {
                 Output::Stderr(line) if self.reporter.take_line(cx, line)? => {}
                 Output::Stderr(line) => self.logs.push(Log { time: *time, node: cx.me(), text: line.as_str().into() }),
                 Output::Limit(reason) => {
-                    let text = text!("program.error.size", reason = plain(abridged(reason, 200)));
+                    let text = text!("program.error.size", reason = plain(shortened(reason, 200)));
                     return Err(Fault { kind: FaultKind::RunSize, text, line: None });
                 }
                 Output::Exit(reason) => {
-                    return Err(Fault::new(text!("program.error.exit", reason = plain(abridged(reason, 200))), None));
+                    return Err(Fault::new(text!("program.error.exit", reason = plain(shortened(reason, 200))), None));
                 }
             }
         }

@@ -1,8 +1,9 @@
 //! Records the errors and invalid responses that nodes send to clients, so that a report can say why a request has
 //! failed.
 
-use crate::contract::{Message, abridged};
+use crate::contract::Message;
 use consistory_kernel::{ProcessId, Time};
+use consistory_protocol_api::blocks::labels::shortened;
 use std::rc::Rc;
 
 /// A quoted message or error text is shortened to about this many characters.
@@ -31,22 +32,22 @@ pub(crate) enum Content {
 impl Content {
     pub(super) fn error(message: &Message) -> Self {
         let fields = message.fields();
-        let code = fields.get("code").map(|json| abridged(json.get(), QUOTE_MAX));
+        let code = fields.get("code").map(|json| shortened(json.get(), QUOTE_MAX));
         // The text is parsed and written again, because many libraries escape all non-ASCII characters, which makes
         // languages such as Chinese unreadable.
         let text = fields.get("text").and_then(|json| serde_json::from_str::<serde_json::Value>(json.get()).ok());
-        Self::Error { code, text: text.map(|text| abridged_middle(&text.to_string())) }
+        Self::Error { code, text: text.map(|text| shortened_middle(&text.to_string())) }
     }
 
     pub(super) fn ignored(message: &Message) -> Self {
-        Self::Ignored { name: message.name.clone(), output: abridged(&message.text, QUOTE_MAX) }
+        Self::Ignored { name: message.name.clone(), output: shortened(&message.text, QUOTE_MAX) }
     }
 }
 
 /// Cuts the middle out of a long text. Both ends are kept, because some programming languages name the exception
 /// before the stack trace and others after it.
-fn abridged_middle(text: &str) -> String {
+fn shortened_middle(text: &str) -> String {
     // Keep the end of the text as it is, and shorten the part before it. In a short text, the end starts at index 0.
     let tail_start = text.char_indices().nth_back(QUOTE_MAX / 2).map_or(0, |(index, _)| index);
-    abridged(&text[..tail_start], QUOTE_MAX / 2) + &text[tail_start..]
+    shortened(&text[..tail_start], QUOTE_MAX / 2) + &text[tail_start..]
 }

@@ -1,11 +1,12 @@
 //! Cards and messages, from what the program shows and sends.
 
 use super::{FIRST_RULE, Host, Node};
-use crate::contract::{Message, abridged};
+use crate::contract::Message;
 use crate::raft::figure::{self, Reporting, TERM};
 use crate::script::Shown;
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::blocks::cards::{data_field, field, plain_card};
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::blocks::log_view::LogView;
 use consistory_protocol_api::blocks::situations::stale_among;
 use consistory_protocol_api::capabilities::Narration;
@@ -44,7 +45,8 @@ impl Shown {
 
 /// Turns names and values into fields, with each value cut to `length` characters.
 fn listed<N: AsRef<str>, V: AsRef<str>>(pairs: impl Iterator<Item = (N, V)>, length: usize) -> Vec<Field> {
-    let field = |(name, value): (N, V)| data_field(abridged(name.as_ref(), NAME_MAX), abridged(value.as_ref(), length));
+    let field =
+        |(name, value): (N, V)| data_field(shortened(name.as_ref(), NAME_MAX), shortened(value.as_ref(), length));
     pairs.take(FIELDS_MAX).map(field).collect()
 }
 
@@ -74,7 +76,7 @@ impl Render for Host {
         let card = plain_card(world, id, "program.role.node", emphasis);
         // A small card has no fields, so the first one takes the place of a missing role.
         let mut fields = shown.fields.iter().cloned();
-        let first_field = || fields.next().map(|(name, value)| abridged(&format!("{name} = {value}"), NAME_MAX));
+        let first_field = || fields.next().map(|(name, value)| shortened(&format!("{name} = {value}"), NAME_MAX));
         let role = shown.role.clone().or_else(first_field);
         Card {
             role: role.map_or(card.role, Text::plain),

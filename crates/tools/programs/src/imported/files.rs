@@ -1,6 +1,6 @@
 //! [`LogFile`]: the text of a log, and its lines.
 
-use crate::contract::abridged;
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_scene::text;
 use consistory_session::SessionError;
 use consistory_session::words::args::plain;
@@ -135,7 +135,7 @@ pub(super) fn remove_copies(files: &mut Vec<LogFile>) {
 
 impl Place {
     fn quote(self, files: &[LogFile], number: u32, text: &str) -> SourceLine {
-        let text = restore_invalid(abridged(text.trim_end(), SHOWN_MAX));
+        let text = restore_invalid(shortened(text.trim_end(), SHOWN_MAX));
         SourceLine { file: files[self.file as usize].name.clone(), number, text }
     }
 

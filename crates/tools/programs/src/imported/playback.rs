@@ -3,12 +3,12 @@
 use super::NODES_MAX;
 use super::run::LoggedRun;
 use super::vote_table::{self, ElectionRoles};
-use crate::contract::abridged;
 use crate::raft::figure::{self, Reporting, TERM};
 use crate::raft::{Finding, Monitor, Replica, Rule};
 use consistory_kernel::{
     Cx, Event, Moment, MonitorReport, Never, Observation, Observer, ProcessId, Protocol, Setup, Time, Violation, World,
 };
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::blocks::log_diagram::detail;
 use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::capabilities::Narration;
@@ -145,7 +145,7 @@ fn remark(world: &World<Playback>, id: ProcessId) -> Option<Remark> {
         return Some(Remark::new(Text::key("imported.remark.no_log"), Tone::Neutral));
     }
     let alias = node.name.clone().or(run.alias(id))?;
-    Some(detail(Text::plain(abridged(&alias, ALIAS_MAX))))
+    Some(detail(Text::plain(shortened(&alias, ALIAS_MAX))))
 }
 
 impl Render for Playback {

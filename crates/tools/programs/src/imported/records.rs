@@ -13,9 +13,9 @@ use super::test_markers::{Marker, marker};
 use super::timestamps::Timestamp;
 use super::wrappers::{Line, Loss};
 use super::{ENTRIES_MAX, LineCounts, MEBIBYTE, NAME_MAX, RECORDS_MAX, RUNS_MAX, exceeded, timestamps};
-use crate::contract::abridged;
 use crate::raft::{Continuity, Printed, Source, Vote};
 use consistory_kernel::ProcessId;
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_scene::{Text, text};
 use consistory_session::SessionError;
 use consistory_session::words::args::plain;
@@ -307,7 +307,7 @@ impl Reader {
                 output.has_title = true;
                 let section = output.default_section();
                 // The title names the test, unless a `Begin` marker has named it already.
-                let name = output.test.get_or_insert_with(|| abridged(title, NAME_MAX));
+                let name = output.test.get_or_insert_with(|| shortened(title, NAME_MAX));
                 if let Some(index) = section {
                     self.sections[index].draft.name = Some(name.clone());
                 }
@@ -325,7 +325,7 @@ impl Reader {
                 self.stray_damage.get_or_insert(damage);
             }
         }
-        output.test = name.map(|name| abridged(name, NAME_MAX));
+        output.test = name.map(|name| shortened(name, NAME_MAX));
         output.has_title = false;
         output.test_number += 1;
         output.open.clear();

@@ -7,11 +7,11 @@ use super::files::{LogFile, SourceLine};
 use super::order::{Ordered, Slot};
 use super::tenures::Tenure;
 use super::timestamps::clock_text;
-use crate::contract::abridged;
 use crate::raft::{Record, Replica, Role, Rule, Vote, with_names};
 use crate::testing::rounded;
 use consistory_kernel::{ProcessId, Time};
 use consistory_protocol_api::Names;
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_scene::{Arg, Text, text};
 use consistory_session::words::args::{list, plain};
 use std::rc::Rc;
@@ -148,7 +148,7 @@ impl LoggedRun {
         let Contents { draft, files, .. } = &*self.0;
         let first_file = || Some(draft.events().next()?.place.line(files).file);
         let name = draft.name.clone().or_else(first_file).unwrap_or_default();
-        abridged(&name, NAME_MAX)
+        shortened(&name, NAME_MAX)
     }
 
     /// Returns the names under which the run's nodes are shown.
@@ -164,7 +164,7 @@ impl LoggedRun {
         // For the node shown as `n2`, neither `n2` nor `2` is worth mentioning.
         let shown_number = shown.get("n".len()..);
         let is_redundant = alias.is_empty() || alias == shown || Some(alias.as_str()) == shown_number;
-        (!is_redundant).then(|| abridged(&alias, NAME_MAX))
+        (!is_redundant).then(|| shortened(&alias, NAME_MAX))
     }
 
     /// Returns the number of the run's records.

@@ -6,10 +6,10 @@ use super::finding::{Defect, Finding};
 use super::log::Indexed;
 use super::record::{RecordedEntry as ReportedEntry, Role};
 use super::replica::Replica;
-use crate::contract::abridged;
 use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::cards::{field, or_dash, plain_card};
 use consistory_protocol_api::blocks::conflict::{Contradiction, fact};
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::blocks::log_diagram::{self, LogSource, entry_key};
 use consistory_protocol_api::blocks::log_evidence::{self, COMMITTED, LACKING, entry_fact};
 use consistory_protocol_api::blocks::why::node_text;
@@ -73,11 +73,11 @@ fn cell(index: u32, entry: &ReportedEntry) -> DrawnEntry {
         // An empty command is a no-op.
         Some("") => labelled(None),
         Some(command) => {
-            let mut cell = labelled(Some(Text::plain(abridged(command, LABEL_LENGTHS[0]))));
+            let mut cell = labelled(Some(Text::plain(shortened(command, LABEL_LENGTHS[0]))));
             // For narrow cells, offer shorter labels: first drop the spaces, and then cut off more and more.
             let without_spaces = command.replace(' ', "");
             for length in LABEL_LENGTHS {
-                cell = cell.or_shorter(Text::plain(abridged(&without_spaces, length)));
+                cell = cell.or_shorter(Text::plain(shortened(&without_spaces, length)));
             }
             cell
         }

@@ -5,8 +5,8 @@ use super::change::Change;
 use super::log::Indexed;
 use super::record::Position;
 use super::rule::Rule;
-use crate::contract::abridged;
 use consistory_kernel::ProcessId;
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::blocks::why::node_text;
 use consistory_scene::{Arg, Text, text};
 use consistory_session::words::args::{list, nested, plain};
@@ -242,7 +242,7 @@ impl Finding {
 fn entry_name(Indexed { index, entry }: &Indexed) -> Arg {
     let text = match entry.label.as_deref() {
         None | Some("") => Text::key("reported.entry"),
-        Some(command) => text!("reported.entry_with", command = plain(abridged(command, COMMAND_MAX))),
+        Some(command) => text!("reported.entry_with", command = plain(shortened(command, COMMAND_MAX))),
     };
     nested(text.with("index", plain(index)).with("term", plain(entry.term)))
 }

@@ -5,8 +5,9 @@
 //! catches up with the list, from its start if it has gone on along another branch.
 
 use super::{Doubt, EngineLimits, INTERRUPTED, Interpreter, RaftReport, STACK_OVERFLOW, Script, Stop};
-use crate::contract::{Message, abridged};
+use crate::contract::Message;
 use consistory_kernel::{ProcessId, Time};
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_scene::{Text, text};
 use consistory_session::words::args::plain;
 use serde::{Deserialize, Deserializer};
@@ -91,7 +92,7 @@ impl Fault {
                 (FaultKind::Exhaustion, text!("program.error.memory", max = plain(limits.memory >> 20)))
             }
             STACK_OVERFLOW => (FaultKind::Error, Text::key("program.error.recursion")),
-            other => (FaultKind::Error, Text::plain(abridged(other, 300))),
+            other => (FaultKind::Error, Text::plain(shortened(other, 300))),
         };
         let (kind, text) = match stop.doubt {
             None => (kind, text),

@@ -2,13 +2,14 @@
 //!
 //! A failed run is shrunk: it is repeated with fewer requests and faults for as long as it fails in the same way.
 
-use crate::contract::{AsJson, Op, abridged};
+use crate::contract::{AsJson, Op};
 use crate::host::{Config, Log};
 use crate::testing::Clue;
 use crate::testing::figures::rounded;
 use crate::testing::history::{Call, CallId};
 use consistory_checks::Value;
 use consistory_kernel::{Outcome, ProcessId, StepId, Time};
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_scene::{Arg, Text, text};
 use consistory_session::words::args::{nested, plain};
 use std::ops::RangeInclusive;
@@ -136,7 +137,7 @@ impl Failure {
         let (end, value) = call.result()?;
         let names = config.names();
         let cause_id = reason.key;
-        let json = abridged(&call.op.result_json(value).to_string(), VALUE_MAX);
+        let json = shortened(&call.op.result_json(value).to_string(), VALUE_MAX);
         let value = error_meaning(call).map_or(plain(json), nested);
         let [client, node] = [call.client, end.from].map(|id| plain(names.name(id)));
         let text =
@@ -167,7 +168,7 @@ fn describe(config: &Config, call: &Call) -> Text {
 
 /// Formats a value for a sentence, as JSON of limited length.
 pub(super) fn shown(value: &Value) -> Arg {
-    plain(abridged(&AsJson(value).to_string(), VALUE_MAX))
+    plain(shortened(&AsJson(value).to_string(), VALUE_MAX))
 }
 
 /// Programs report two ordinary results with an error message: that a key is missing, and that a `cas` was refused.

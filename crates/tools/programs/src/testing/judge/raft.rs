@@ -3,7 +3,6 @@
 
 use super::{Failure, Focus, LOGS_MAX};
 use crate::challenge::Challenge;
-use crate::contract::abridged;
 use crate::host::{Config, FIRST_RULE, Host, Node, Program, RaftStep, Trigger, fault, last_logs};
 use crate::raft::{Change, Role, node_list, with_names};
 use crate::testing::Clue;
@@ -11,6 +10,7 @@ use crate::testing::explanation::in_line;
 use crate::testing::figures::rounded;
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_protocol_api::blocks::cards::or_dash;
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::blocks::why::node_text;
 use consistory_scene::{Arg, Text, text};
 use consistory_session::words::args::{nested, plain};
@@ -86,8 +86,8 @@ fn violation(world: &World<Host>) -> Option<Failure> {
 fn quote_message(trigger: &Trigger) -> Option<Text> {
     let Trigger::Message(_, message) = trigger else { return None };
     let fields =
-        message.fields().into_iter().map(|(name, json)| format!("{name}: {}", abridged(json.get(), FIELD_MAX)));
-    let body = abridged(&fields.collect::<Vec<_>>().join(", "), MESSAGE_MAX);
+        message.fields().into_iter().map(|(name, json)| format!("{name}: {}", shortened(json.get(), FIELD_MAX)));
+    let body = shortened(&fields.collect::<Vec<_>>().join(", "), MESSAGE_MAX);
     Some(text!("reported.last_message", body = plain(format!("{{ {body} }}"))))
 }
 

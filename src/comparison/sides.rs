@@ -10,7 +10,6 @@ use crate::ui::hooks::{Watch, use_growing_count, use_store};
 use consistory_scene::figure::Figure;
 use consistory_scene::{Text, text};
 use consistory_session::comparison::{ComparedRun, TradeOff};
-use consistory_session::sandbox::Takeover;
 use consistory_session::{EditCommand, Selection, Topics, ViewState, codec};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -105,14 +104,12 @@ impl Side {
 /// Returns a handler that applies an edit on one side to all runs, using that side's process names.
 fn edit_handler(leader: &Store, index: usize) -> EditHandler {
     let leader = leader.downgrade();
-    Rc::new(move |edit: EditCommand| {
+    Rc::new(move |edit: EditCommand, action| {
         let Some(leader) = leader.upgrade() else { return };
         let translated =
             leader.read(|session| session.as_contest().map(|comparison| comparison.statement(index, &edit)));
         match translated {
-            Some(Ok(statement)) => {
-                leader.as_one_action(Takeover::Conflicting, || leader.edit(EditCommand::Statement(statement)));
-            }
+            Some(Ok(statement)) => leader.as_part_of(action, || leader.edit(EditCommand::Statement(statement))),
             Some(Err(problem)) => leader.show_problem(problem),
             None => {}
         }

@@ -145,7 +145,7 @@ split_point! {
             step_track: || html! { <StepTrack /> },
             undo: Store::undo,
             jump_forward: Store::jump_forward,
-            defer_edit: Store::defer_edit,
+            defer: Store::defer,
         }
     }
 }

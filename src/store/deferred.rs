@@ -3,14 +3,18 @@
 use super::Store;
 use super::downloads::start_now;
 use super::loader::in_short_tasks;
-use consistory_session::{Command, Direction, EditCommand, LiveRun};
+use consistory_kernel::Time;
+use consistory_session::{Change, Command, Direction, Session, SessionError};
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::pin::Pin;
 use wasm_bindgen_futures::spawn_local;
 
+/// Work that is computed in slices.
+type Sliced<T> = Pin<Box<dyn Future<Output = T>>>;
+
 /// The changes that wait for the one in progress, or `None` if there is no such change.
-pub(super) type Changes = RefCell<Option<VecDeque<Pin<Box<dyn Future<Output = ()>>>>>>;
+pub(super) type Changes = RefCell<Option<VecDeque<Sliced<()>>>>;
 
 impl Store {
     /// Returns whether a change is being computed. Playback waits for it.
@@ -33,17 +37,18 @@ impl Store {
         }
     }
 
-    /// Takes over an edit that cannot be applied at once, and returns whether it has. A problem then becomes a notice.
-    pub(crate) fn defer_edit(&self, edit: &EditCommand) -> bool {
-        if !self.is_changing() && self.read(|session| session.prepare_edit(edit)).is_none() {
+    /// Takes over a change that cannot be made at once, and returns whether it has. A problem then becomes a notice.
+    pub(crate) fn defer(&self, change: &Change) -> bool {
+        if !self.is_changing() && self.read(|session| session.prepare(change)).is_none() {
             return false;
         }
         let target = |store: &Self| (store.run_id(), store.0.open_requests.get());
-        let (edit, run, time) = (edit.clone(), target(self), self.read(|session| session.now()));
+        let (change, action) = (change.clone(), self.current_action());
+        let (run, time) = (target(self), self.read(|session| session.now()));
         self.in_order(async move |store| {
             // Asking for another run cancels it.
             let is_wanted = || target(&store) == run;
-            // The edit belongs to the time of the click, and the user may move the cursor while it waits.
+            // An edit belongs to the time of the click, and the user may move the cursor while it waits.
             let returns_to_time = || {
                 if is_wanted() && store.read(|session| session.now()) != time {
                     store.apply(Command::Seek { to: time });
@@ -51,12 +56,12 @@ impl Store {
                 is_wanted()
             };
             if returns_to_time()
-                && let Some(preparation) = store.read(|session| session.prepare_edit(&edit))
+                && let Some(preparation) = store.read(|session| session.prepare(&change))
             {
                 store.with_loading_notice(in_short_tasks(preparation, &is_wanted)).await;
             }
             if returns_to_time()
-                && let Err(problem) = store.edit_now(edit)
+                && let Err(problem) = store.change_now(change, &action)
             {
                 store.show_problem(problem);
             }
@@ -67,17 +72,25 @@ impl Store {
     /// Moves the cursor to the next notable event. Any other move or change cancels a long search for it.
     pub(crate) fn jump_forward(&self) {
         let has_question = self.read_view(|view| view.question.is_some());
-        let Some(search) = self.read_run(LiveRun::search_ahead).flatten().filter(|_| !has_question) else {
+        let Some(search) = self.read(search_ahead).filter(|_| !has_question) else {
             return self.apply(Command::Jump(Direction::Forward));
         };
         let position = |store: &Self| (store.version(), store.read(|session| session.step()));
         let (store, start) = (self.clone(), position(self));
         spawn_local(async move {
-            match store.with_loading_notice(in_short_tasks(Box::pin(search), &|| position(&store) == start)).await {
+            match store.with_loading_notice(in_short_tasks(search, &|| position(&store) == start)).await {
                 Some(Ok(time)) => store.seek_gradually(time),
                 Some(Err(problem)) => store.show_problem(problem),
                 None => {}
             }
         });
+    }
+}
+
+/// Returns the search for the time of the next notable event, unless a jump is quick.
+fn search_ahead(session: &dyn Session) -> Option<Sliced<Result<Time, SessionError>>> {
+    match session.as_contest() {
+        Some(comparison) => Some(Box::pin(comparison.search_ahead())),
+        None => Some(Box::pin(session.as_run()?.search_ahead()?)),
     }
 }

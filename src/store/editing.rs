@@ -7,17 +7,21 @@ use super::undo::State;
 use super::{Mode, Store, ViewChange};
 use consistory_kernel::{Edit, Moment};
 use consistory_session::sandbox::{ActionId, Revision, Takeover};
-use consistory_session::{Command, EditCommand, LiveRun, Session, SessionError, Topics};
+use consistory_session::{Change, Command, EditCommand, LiveRun, Session, SessionError, Topics};
+use std::cell::Cell;
+use std::rc::Rc;
 
 /// The most events that are simulated again in one piece after an action has been removed.
 const REPLAYED_AT_ONCE: u32 = 10_000;
 
-/// An action that consists of several edits.
-#[derive(Clone, Copy)]
-pub(super) struct CompoundAction {
+/// What the edits of one action share. It outlives the click if they are deferred.
+#[derive(Default)]
+pub(crate) struct ActionState {
     takeover: Takeover,
-    /// The action's id. It is `None` until the action's first edit has changed the run.
-    id: Option<ActionId>,
+    /// The action's id. It is `None` until an edit has changed a single run.
+    id: Cell<Option<ActionId>>,
+    /// Whether an edit has changed a comparison, whose earlier state Undo then has.
+    is_recorded: Cell<bool>,
 }
 
 impl Store {
@@ -64,26 +68,35 @@ impl Store {
     fn try_edit(&self, edit: EditCommand) -> Result<(), SessionError> {
         let mode = self.0.mode.borrow().clone();
         if let Mode::Side(edit_handler) = mode {
-            edit_handler(edit);
+            edit_handler(edit, self.current_action());
             return Ok(());
         }
         // The edit may be forbidden, for example while a question is open.
         self.check_guard(Some(&edit))?;
-        if self.library().is_some_and(|library| (library.defer_edit)(self, &edit)) {
-            Ok(())
-        } else {
-            self.edit_now(edit)
-        }
+        self.change(Change::Edit(edit))
     }
 
-    pub(super) fn edit_now(&self, edit: EditCommand) -> Result<(), SessionError> {
+    /// Returns the compound action that is in progress, or else a new action.
+    pub(super) fn current_action(&self) -> Rc<ActionState> {
+        self.0.compound_action.borrow().clone().unwrap_or_default()
+    }
+
+    /// Makes a change at once, unless it has to be deferred.
+    pub(super) fn change(&self, change: Change) -> Result<(), SessionError> {
+        let is_deferred = self.library().is_some_and(|library| (library.defer)(self, &change));
+        if is_deferred { Ok(()) } else { self.change_now(change, &self.current_action()) }
+    }
+
+    pub(super) fn change_now(&self, change: Change, action: &ActionState) -> Result<(), SessionError> {
+        let Change::Edit(edit) = change else { return self.return_now() };
         let earlier_notices = self.read(|session| session.setting_notices());
         if self.is_full_page() {
-            self.act(edit)?;
+            self.act(edit, action)?;
         } else {
-            let before = self.encode_comparison();
-            self.apply_up_to_question(Command::Edit(edit))?;
-            self.record_comparison(before);
+            let before = if action.is_recorded.get() { None } else { self.encode_comparison() };
+            let result = self.apply_up_to_question(Command::Edit(edit));
+            action.is_recorded.set(self.record_comparison(before) || action.is_recorded.get());
+            result?;
         }
         // A "setting notice" says that a parameter or a scenario statement does not take effect as written. Warn about
         // the statements whose notices are new. Parameters need no warning, because their panel shows the notices.
@@ -93,18 +106,15 @@ impl Store {
         Ok(())
     }
 
-    /// Performs an edit as the user's action, or as part of the compound action that is in progress.
-    fn act(&self, edit: EditCommand) -> Result<(), SessionError> {
-        let compound = self.0.compound_action.get();
-        let CompoundAction { takeover, id } =
-            compound.unwrap_or(CompoundAction { takeover: Takeover::Conflicting, id: None });
+    /// Performs an edit as part of the user's action.
+    fn act(&self, edit: EditCommand, action: &ActionState) -> Result<(), SessionError> {
         let mut session = self.0.session.borrow_mut();
         let Some(run) = session.as_run_mut() else { return Ok(()) };
         // Only the first edit of an action saves a checkpoint for Undo.
-        let checkpoint = id.is_none().then(|| run.checkpoint());
-        let id = id.unwrap_or_else(|| run.new_action());
+        let checkpoint = action.id.get().is_none().then(|| run.checkpoint());
+        let id = action.id.get().unwrap_or_else(|| run.new_action());
         let step_before = run.step();
-        let result = run.act(id, edit, takeover);
+        let result = run.act(id, edit, action.takeover);
         // `run.act` may fail halfway, after it has already changed the run. The checkpoint is therefore recorded
         // whenever the run has changed, even if `result` is an error.
         let has_changed = run.step() != step_before;
@@ -113,18 +123,21 @@ impl Store {
         {
             self.record(State::Actions(Box::new(checkpoint)));
             // The remaining edits of a compound action reuse this id.
-            self.0.compound_action.set(compound.map(|compound| CompoundAction { id: Some(id), ..compound }));
+            action.id.set(Some(id));
         }
         result
     }
 
     /// Makes the edits of `perform` one action, which is listed, removed and undone as a whole.
     pub(crate) fn as_one_action<R>(&self, takeover: Takeover, perform: impl FnOnce() -> R) -> R {
-        let before = self.encode_comparison();
-        self.0.compound_action.set(Some(CompoundAction { takeover, id: None }));
+        self.as_part_of(Rc::new(ActionState { takeover, ..ActionState::default() }), perform)
+    }
+
+    /// Adds the edits of `perform` to an action.
+    pub(crate) fn as_part_of<R>(&self, action: Rc<ActionState>, perform: impl FnOnce() -> R) -> R {
+        self.0.compound_action.replace(Some(action));
         let result = perform();
-        self.0.compound_action.set(None);
-        self.record_comparison(before);
+        self.0.compound_action.take();
         result
     }
 

@@ -15,7 +15,7 @@ use consistory_session::scenario::OBSERVATIONS;
 use consistory_session::scenario::slices::next_slice;
 use consistory_session::words::Language;
 use consistory_session::{
-    AnyInspector, AnySpec, COMPARISONS, Direction, EditCommand, ErrorMessage, LiveRun, MissingCode, Opened, Selection,
+    AnyInspector, AnySpec, COMPARISONS, Change, Direction, ErrorMessage, LiveRun, MissingCode, Opened, Selection,
     Session, SessionError, ViewState, loaded_spec, needs_full_open, open_gallery, register_answers, register_spec,
 };
 use gloo::timers::callback::Timeout;
@@ -159,8 +159,8 @@ pub(crate) struct Library {
     pub(crate) undo: fn(&Store, Direction),
     /// See [`Store::jump_forward`].
     pub(crate) jump_forward: fn(&Store),
-    /// See [`Store::defer_edit`].
-    pub(crate) defer_edit: fn(&Store, &EditCommand) -> bool,
+    /// See [`Store::defer`].
+    pub(crate) defer: fn(&Store, &Change) -> bool,
 }
 
 /// What the caption shows in the part of a run that has generated steps.

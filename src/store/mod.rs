@@ -79,7 +79,7 @@ struct Inner {
     pointing: Pointing,
     replays: RefCell<replay::Replays>,
     /// The action that several edits are part of, while it is being performed.
-    compound_action: Cell<Option<editing::CompoundAction>>,
+    compound_action: RefCell<Option<Rc<editing::ActionState>>>,
     undo: RefCell<undo::UndoStacks>,
     deferred: deferred::Changes,
     /// Whether the user has chosen an isolation level since opening a scenario or a link.
@@ -104,7 +104,7 @@ enum Mode {
 }
 
 /// Handles an edit on behalf of a store.
-pub(crate) type EditHandler = Rc<dyn Fn(EditCommand)>;
+pub(crate) type EditHandler = Rc<dyn Fn(EditCommand, Rc<editing::ActionState>)>;
 
 crate::ui::eq_by_address!(Store, 0);
 
@@ -192,7 +192,7 @@ impl Store {
             clock: Clock::default(),
             pointing: Pointing::default(),
             replays: RefCell::default(),
-            compound_action: Cell::default(),
+            compound_action: RefCell::default(),
             undo: RefCell::default(),
             deferred: RefCell::default(),
             is_level_chosen: Cell::default(),

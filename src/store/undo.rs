@@ -147,23 +147,17 @@ impl Store {
         self.record(State::run(self.swap_run(session, has_own_history_entry), viewer, variation));
     }
 
-    /// Returns the comparison before a change, for [`Self::record_comparison`]. Returns `None` for a single run, and
-    /// within a compound action, which is recorded as a whole.
+    /// Returns the comparison before a change, for [`Self::record_comparison`]. Returns `None` for a single run.
     pub(super) fn encode_comparison(&self) -> Option<String> {
-        if self.0.compound_action.get().is_some() {
-            return None;
-        }
         self.read(|session| session.as_contest().and_then(|_| self.encode(session)))
     }
 
-    /// Records the state of a comparison, if it has changed since.
-    pub(super) fn record_comparison(&self, before: Option<String>) {
-        if let Some(text) = before
-            && self.encode_comparison().as_ref() != Some(&text)
-        {
-            let (content, viewer) = (Content::Encoded(text), self.viewer());
-            self.record(State::Run(Box::new(Replaced { content, is_comparison: true, viewer, variation: None })));
-        }
+    /// Records the state of a comparison if it has changed since, and returns whether it has.
+    pub(super) fn record_comparison(&self, before: Option<String>) -> bool {
+        let Some(text) = before.filter(|text| self.encode_comparison().as_ref() != Some(text)) else { return false };
+        let (content, viewer) = (Content::Encoded(text), self.viewer());
+        self.record(State::Run(Box::new(Replaced { content, is_comparison: true, viewer, variation: None })));
+        true
     }
 
     /// Returns whether the page has Undo and Redo: outside of embeds and the course, while the cluster is shown.

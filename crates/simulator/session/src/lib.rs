@@ -65,7 +65,9 @@ pub mod words;
 use consistory_testing as _;
 
 pub use added::{AddProtocolError, add_protocol, added_protocols};
-pub use api::{Command, Direction, EditCommand, Opened, Session, Topics, Violation, Walkthrough, WalkthroughLine};
+pub use api::{
+    Change, Command, Direction, EditCommand, Opened, Session, Topics, Violation, Walkthrough, WalkthroughLine,
+};
 pub use error::{ErrorKind, ErrorMessage, MissingCode, SessionError};
 pub use gallery::{
     GalleryItem, TOUR, family_of, find, gallery, introduction_address, is_introduction, scenarios_of, summary_of,

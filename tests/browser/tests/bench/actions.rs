@@ -37,6 +37,7 @@ set seed=4 nodes=5 clients=2
 at 0ms workload c1 write=2 read=1 every=50ms
 at 600ms partition {n1 c1} {n2 n3 n4 n5 c2}
 at 2s heal
+at 2s say en \"The partition heals.\"
 ";
 
 const TIMELINE: &str = "Simulation time";
@@ -164,7 +165,9 @@ fn use_tools(page: &Page<'_>, scale: usize, record: &mut dyn FnMut(&'static str,
     });
     record("go to its end", &|| _ = browser.execute_async(programs::TIME_KEY, &[json!("End")]));
     record("crash a node of each", &|| browser.call_on("[aria-label='Actions for n2'] button", "click()"));
+    record("return to its walkthrough", &|| browser.call_on(".step-return", "click()"));
     record("undo that", &|| browser.click("button", "Undo*"));
+    record("jump forward in all", &|| jump_forward(browser));
     open("#/p/raft", ".card");
     record("open a large cluster", &|| page.open_scenario(&format!("protocol chord\nset nodes={}", 1_000 * scale)));
     record("jump forward in it", &|| jump_forward(browser));

@@ -285,6 +285,12 @@ pub(crate) fn long_changes_take_effect_in_their_order(engine: Engine) {
     assert_eq!(page.position().time_us, unedited.time_us, "the crashes happen at the time of the clicks");
     browser.execute(UNDO_TWICE, &[]);
     page.wait_for_position("the comparison without both crashes", |position| *position == unedited);
+
+    // Restarting the leader is one action of two edits.
+    browser.execute("document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'r', bubbles: true }))", &[]);
+    wait_for_condition(&browser, "/crash n.*restart n/s.test(document.querySelector('.versus-script').textContent)");
+    browser.click("button", "Undo*");
+    page.wait_for_position("the comparison without the restart", |position| *position == unedited);
     page.assert_no_errors();
 }
 

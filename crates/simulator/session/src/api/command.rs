@@ -55,6 +55,15 @@ pub enum Direction {
     Forward,
 }
 
+/// What may need a long simulation before it can take effect. See [`Session::prepare`](crate::Session::prepare).
+#[derive(Clone, Debug)]
+pub enum Change {
+    /// An edit at the cursor.
+    Edit(EditCommand),
+    /// See [`Session::return_to_walkthrough`](crate::Session::return_to_walkthrough).
+    ReturnToWalkthrough,
+}
+
 /// A change to a run: the kernel's edit, or text that only the run's protocol can parse.
 #[derive(Clone, Debug)]
 pub enum EditCommand {

@@ -61,7 +61,7 @@ pub struct ComparisonRun {
     pub(crate) clamped: ClampedTimes,
     /// Whether it consists of two existing runs. Its definition then only describes the first.
     pub(crate) is_pair: bool,
-    /// The text that [`Session::prepare_edit`] has simulated, with the result.
+    /// The text that [`Session::prepare`] has simulated, with the result.
     pub(crate) prepared: Rc<RefCell<Option<(String, Replayed)>>>,
 }
 

@@ -6,9 +6,8 @@ mod large_queries;
 mod session;
 mod walkthrough;
 
-pub use command::{Command, Direction, EditCommand, Topics};
-pub(crate) use comparison::Origin;
-pub(crate) use comparison::Replayed;
+pub use command::{Change, Command, Direction, EditCommand, Topics};
 pub use comparison::{ComparedRun, Comparison, ComparisonRun, Participant, ScriptStep, SharedSession};
+pub(crate) use comparison::{Origin, Replayed};
 pub use session::{Opened, Session, Violation};
 pub use walkthrough::{Walkthrough, WalkthroughLine};

@@ -1,6 +1,6 @@
 //! The [`Session`] trait, and the values that opening and querying a session return.
 
-use super::command::{Command, EditCommand, Topics};
+use super::command::{Change, Command, Topics};
 use super::comparison::ComparisonRun;
 use super::walkthrough::Walkthrough;
 use crate::SessionError;
@@ -120,8 +120,8 @@ pub trait Session {
     fn as_run_mut(&mut self) -> Option<&mut crate::LiveRun> {
         None
     }
-    /// If an edit needs a long simulation, returns that in slices. The edit is quick when it is applied right afterwards.
-    fn prepare_edit(&self, _: &EditCommand) -> Option<Pin<Box<dyn Future<Output = ()>>>> {
+    /// If a change needs a long simulation, returns that in slices. The change is quick when it is made right afterwards.
+    fn prepare(&self, _: &Change) -> Option<Pin<Box<dyn Future<Output = ()>>>> {
         None
     }
     /// Returns the comparison, if this session is several runs on one clock.

@@ -1,7 +1,7 @@
 //! Steps and jumps across several runs on one clock, to the next or previous event of any of them.
 
-use crate::SessionError;
-use crate::api::{Command, ComparedRun, Direction};
+use crate::api::{Command, ComparedRun, ComparisonRun, Direction};
+use crate::{LiveRun, SessionError};
 use consistory_kernel::Time;
 
 /// Returns the time of the next event of any run.
@@ -32,27 +32,23 @@ fn last_event(entries: &[ComparedRun], before: Time) -> Result<Option<Time>, Ses
     Ok(last)
 }
 
-/// Returns the time of the next or previous notable event of any run. May move the cursors as a side effect.
-pub(super) fn jump(entries: &[ComparedRun], now: Time, direction: Direction) -> Result<Time, SessionError> {
-    if direction == Direction::Back {
-        let mut last = 0;
-        for entry in entries {
-            let marks = entry.session.borrow().timeline().marks;
-            let before = marks.iter().map(|mark| mark.time).filter(|time| *time < now);
-            last = before.max().unwrap_or(0).max(last);
+/// Returns the time of the last notable event of any run before `now`.
+pub(super) fn last_notable(entries: &[ComparedRun], now: Time) -> Time {
+    let marks = entries.iter().flat_map(|entry| entry.session.borrow().timeline().marks);
+    marks.map(|mark| mark.time).filter(|time| *time < now).max().unwrap_or(0)
+}
+
+impl ComparisonRun {
+    /// Searches in slices for the time of the next notable event of any run. Fails only if no run has one.
+    pub fn search_ahead(&self) -> impl Future<Output = Result<Time, SessionError>> + use<> {
+        let search = |entry: &ComparedRun| entry.session.borrow().as_run().map(LiveRun::time_ahead);
+        let searches: Vec<_> = self.entries.iter().filter_map(search).collect();
+        async {
+            let mut found = Vec::new();
+            for search in searches {
+                found.push(search.await);
+            }
+            found.into_iter().min_by_key(|time| *time.as_ref().unwrap_or(&Time::MAX)).expect("a comparison has runs")
         }
-        return Ok(last);
     }
-    let mut next: Result<Time, SessionError> = Ok(Time::MAX);
-    for entry in entries {
-        let mut session = entry.session.borrow_mut();
-        // A run with no notable event ahead is ignored, unless no run has one.
-        let found = session.apply(Command::Jump(Direction::Forward)).map(|_| session.now());
-        next = match (next, found) {
-            (Ok(next), Ok(found)) => Ok(next.min(found)),
-            (Err(_) | Ok(Time::MAX), found) => found,
-            (next, Err(_)) => next,
-        };
-    }
-    next
 }

@@ -4,8 +4,8 @@ use super::parse::{parse_draft, standard_text};
 use super::{merge, navigation, pair, start};
 use crate::SessionError;
 use crate::api::{
-    Command, ComparedRun, Comparison, ComparisonRun, Direction, EditCommand, Origin, Session, Topics, Violation,
-    Walkthrough,
+    Change, Command, ComparedRun, Comparison, ComparisonRun, Direction, EditCommand, Origin, Session, Topics,
+    Violation, Walkthrough,
 };
 use crate::links::address::query_text;
 use crate::links::codec::{Codec, encode_comparison};
@@ -20,8 +20,8 @@ use std::cell::Ref;
 use std::pin::Pin;
 use std::rc::Rc;
 
-/// The most events that an edit simulates again without [`Session::prepare_edit`].
-const REPLAYED_AT_ONCE: u32 = 10_000;
+/// The most events that a change simulates again without [`Session::prepare`].
+const REPLAYED_AT_ONCE: u64 = 10_000;
 
 impl ComparisonRun {
     pub(super) fn new(comparison: Comparison, entries: Vec<ComparedRun>, clamped: ClampedTimes) -> Self {
@@ -79,6 +79,12 @@ impl ComparisonRun {
         comparison.add(self.now(), statement)?;
         comparison.end_narration(self.now());
         Ok(comparison)
+    }
+
+    fn resumed_walkthrough(&self) -> Result<Comparison, SessionError> {
+        let interruption = self.interrupted_at().ok_or_else(SessionError::no_walkthrough)?;
+        let cursor = self.narration().map(|line| line.time).take_while(|time| *time <= interruption).last();
+        Ok(Comparison { cursor, ..self.original().clone() })
     }
 
     /// Runs another script for all participants. Later steps that none of them can execute any more are counted as
@@ -189,7 +195,8 @@ impl Session for ComparisonRun {
                 None => Ok(Topics::NONE),
             },
             Command::Step(Direction::Back) => self.seek_all(navigation::step_back(&self.entries, self.now())?),
-            Command::Jump(direction) => self.seek_all(navigation::jump(&self.entries, self.now(), direction)?),
+            Command::Jump(Direction::Forward) => self.seek_all(complete(self.search_ahead())?),
+            Command::Jump(Direction::Back) => self.seek_all(navigation::last_notable(&self.entries, self.now())),
             // Edits replay the script, so a comparison has no branches.
             Command::SwitchBranch { .. } => Ok(Topics::NONE),
             Command::Edit(edit) => {
@@ -266,10 +273,7 @@ impl Session for ComparisonRun {
     }
 
     fn return_to_walkthrough(&mut self) -> Result<Topics, SessionError> {
-        let interruption = self.interrupted_at().ok_or_else(SessionError::no_walkthrough)?;
-        let steps = self.narration().map(|line| line.time);
-        let cursor = steps.take_while(|time| *time <= interruption).last();
-        self.replay(Comparison { cursor, ..self.original().clone() })?;
+        self.replay(self.resumed_walkthrough()?)?;
         self.interruption = None;
         Ok(Topics::ALL)
     }
@@ -278,10 +282,15 @@ impl Session for ComparisonRun {
         self.concat_lists(|session| session.findings())
     }
 
-    fn prepare_edit(&self, edit: &EditCommand) -> Option<Pin<Box<dyn Future<Output = ()>>>> {
-        let events = self.sum(|session| session.timeline_outline().steps.into());
-        let statement = self.statement(0, edit).ok().filter(|_| !self.is_pair && events > REPLAYED_AT_ONCE.into())?;
-        let (text, now, prepared) = (self.with_statement(&statement).ok()?.print(), self.now(), self.prepared.clone());
+    fn prepare(&self, change: &Change) -> Option<Pin<Box<dyn Future<Output = ()>>>> {
+        if self.is_pair || self.sum(|session| session.timeline_outline().steps.into()) <= REPLAYED_AT_ONCE {
+            return None;
+        }
+        let changed = match change {
+            Change::Edit(edit) => self.with_statement(&self.statement(0, edit).ok()?),
+            Change::ReturnToWalkthrough => self.resumed_walkthrough(),
+        };
+        let (text, now, prepared) = (changed.ok()?.print(), self.now(), self.prepared.clone());
         Some(Box::pin(async move {
             let started = async { start::start_all(&parse_draft(&text)?, now).await }.await;
             prepared.replace(Some((text, started)));

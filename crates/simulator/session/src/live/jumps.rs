@@ -4,8 +4,9 @@ use super::run::LiveRun;
 use crate::api::Direction;
 use crate::scenario::slices::{after_item, complete};
 use crate::{ErrorMessage, SessionError};
-use consistory_kernel::{AnyWorld, Journal, MS, Moment, StepId, Time};
+use consistory_kernel::{Journal, MS, Moment, StepId, Time};
 use consistory_scene::Arg;
+use std::collections::VecDeque;
 
 /// How far to simulate ahead in search of a notable event, in microseconds.
 const HORIZON: Time = 5_000 * MS;
@@ -13,13 +14,12 @@ const HORIZON: Time = 5_000 * MS;
 const FEW_NODES_MAX: u16 = 16;
 
 impl LiveRun {
-    /// If a jump forward would have to simulate a large cluster, returns a search in slices for the time to seek instead.
+    /// If a jump forward could outlast a frame, returns a search in slices for the time to seek instead.
     pub fn search_ahead(&self) -> Option<impl Future<Output = Result<Time, SessionError>> + use<>> {
-        let (timeline, world) = (&self.timeline, self.timeline.world());
-        let is_open = self.marked_from(world.steps()).is_none() && timeline.next_scheduled().is_none();
-        let is_long = is_open && self.setup.nodes > FEW_NODES_MAX;
-        let search = is_long.then(|| first_marked(timeline.tip().clone(), world.time() + HORIZON))?;
-        Some(async { search.await.ok_or_else(nothing_notable_ahead) })
+        let world = self.timeline.world();
+        let has_late_edit = self.last_scheduled().is_some_and(|time| time > world.time() + HORIZON);
+        let is_long = self.setup.nodes > FEW_NODES_MAX || has_late_edit;
+        (is_long && self.marked_from(world.steps()).is_none()).then(|| self.time_ahead())
     }
 
     pub(super) fn jump(&mut self, direction: Direction) -> Result<(), SessionError> {
@@ -30,21 +30,9 @@ impl LiveRun {
                 None => self.timeline.seek(Moment::after(0)),
             },
             Direction::Forward => {
-                let has_scheduled = self.timeline.next_scheduled().is_some();
-                // A scheduled edit changes what follows it, so the search continues from each in turn.
-                while self.marked_from(steps).is_none()
-                    && let Some(scheduled) = self.timeline.next_scheduled()
-                {
-                    let ahead = complete(first_marked(self.timeline.tip().clone(), scheduled)).unwrap_or(scheduled);
-                    self.timeline.seek(Moment::after(ahead));
-                }
                 if self.marked_from(steps).is_none() {
-                    match complete(first_marked(self.timeline.tip().clone(), self.timeline.world().time() + HORIZON)) {
-                        Some(ahead) => self.timeline.seek(Moment::after(ahead)),
-                        // The cursor has moved to the last scheduled edit, and an error would notify no view of that.
-                        None if has_scheduled => {}
-                        None => return Err(nothing_notable_ahead()),
-                    }
+                    let ahead = complete(self.time_ahead())?;
+                    self.timeline.seek(Moment::after(ahead));
                 }
                 if let Some(step) = self.marked_from(steps) {
                     self.timeline.seek_step(step);
@@ -70,20 +58,35 @@ impl LiveRun {
             marked.find(|step| *step >= steps && *step < segment.until)
         })
     }
-}
 
-/// Returns the time of the first notable event until `limit`. It simulates a clone, so an idle run is not extended.
-async fn first_marked(mut world: AnyWorld, limit: Time) -> Option<Time> {
-    let mut journal = Journal::from_step(world.steps());
-    while world.next_time().is_some_and(|next| next <= limit) && world.step(&mut journal) {
-        if journal.marked().next().is_some() {
-            return Some(world.time());
-        }
-        after_item(world.steps().0 as usize).await;
+    fn last_scheduled(&self) -> Option<Time> {
+        let (moment, _) = self.timeline.scheduled(self.timeline.current()).last()?;
+        Some(moment.time.max(self.timeline.tip().time()))
     }
-    None
-}
 
-fn nothing_notable_ahead() -> SessionError {
-    SessionError::new(ErrorMessage::NothingAhead.text().with("time", Arg::Time(HORIZON)))
+    /// Returns the time of the next notable event, or else that of the last scheduled edit. Beyond the tip it simulates a
+    /// clone, so an idle run is not extended.
+    pub(crate) fn time_ahead(&self) -> impl Future<Output = Result<Time, SessionError>> + use<> {
+        let known =
+            self.marked_from(self.timeline.world().steps()).and_then(|step| Some(self.timeline.record(step)?.time));
+        let (mut world, last) = (self.timeline.tip().clone(), self.last_scheduled());
+        let limit = last.unwrap_or(self.timeline.world().time()) + HORIZON;
+        let scheduled = self.timeline.scheduled(self.timeline.current());
+        let mut scheduled: VecDeque<_> = scheduled.map(|(moment, edit)| (moment, edit.clone())).collect();
+        async move {
+            let mut journal = Journal::from_step(world.steps());
+            while known.is_none() && journal.marked().next().is_none() {
+                if let Some((moment, edit)) = scheduled.pop_front_if(|(moment, _)| !world.is_due(*moment)) {
+                    world.idle_until(moment.time);
+                    // The timeline also skips an edit that does not apply.
+                    _ = world.apply(&edit, &mut journal);
+                } else if world.next_time().is_none_or(|next| next > limit) || !world.step(&mut journal) {
+                    let nothing = || ErrorMessage::NothingAhead.text().with("time", Arg::Time(HORIZON));
+                    return last.ok_or_else(|| SessionError::new(nothing()));
+                }
+                after_item(world.steps().0 as usize).await;
+            }
+            Ok(known.unwrap_or(world.time()))
+        }
+    }
 }

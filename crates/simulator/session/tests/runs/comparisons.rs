@@ -4,11 +4,11 @@ use consistory_kernel::{Edit, MS, MessageAction, MessageId, ProcessId, ProcessSt
 use consistory_session::analysis::cap::CapOutcome;
 use consistory_session::analysis::summary::{ROWS, RunSummary};
 use consistory_session::analysis::verdicts::check_history;
-use consistory_session::comparison::{Comparison, ComparisonRun, find};
+use consistory_session::comparison::{ComparedRun, Comparison, ComparisonRun, find};
 use consistory_session::scenario::slices::complete;
 use consistory_session::views::history::ClientHistory;
 use consistory_session::{
-    Command, Direction, EditCommand, Session, ViewState, codec, link_from_versioned_bytes, open, open_scenario,
+    Change, Command, Direction, EditCommand, Session, ViewState, codec, link_from_versioned_bytes, open, open_scenario,
     open_text,
 };
 use consistory_testing::check_translated;
@@ -379,12 +379,12 @@ fn a_partition_shows_which_cap_property_a_store_gives_up() {
 #[test]
 fn a_prepared_edit_gives_the_same_runs() {
     let statement = |text: &str| EditCommand::Statement(text.to_owned());
-    assert!(opened(PARTITION).prepare_edit(&statement("crash n2")).is_none(), "a short comparison needs none");
+    assert!(opened(PARTITION).prepare(&Change::Edit(statement("crash n2"))).is_none(), "a short comparison needs none");
     let long = PARTITION.replace("run 1s", "run 20s\ncursor 3s");
     let result = |prepared: Option<&str>| {
         let mut run = opened(&long);
         if let Some(prepared) = prepared {
-            complete(run.prepare_edit(&statement(prepared)).expect("a long comparison"));
+            complete(run.prepare(&Change::Edit(statement(prepared))).expect("a long comparison"));
         }
         run.apply(Command::Edit(statement("crash n2"))).unwrap();
         let cursor = run.now();
@@ -393,4 +393,30 @@ fn a_prepared_edit_gives_the_same_runs() {
     };
     assert_eq!(result(Some("crash n2")), result(None));
     assert_eq!(result(Some("crash n3")), result(None), "the preparation of another edit is ignored");
+}
+
+#[test]
+fn a_prepared_return_gives_the_runs_of_the_walkthrough() {
+    let long = PARTITION.replace("run 1s", "at 2s say en \"The partition heals.\"\nrun 20s\ncursor 3s");
+    let mut run = opened(&long);
+    assert!(run.prepare(&Change::ReturnToWalkthrough).is_none(), "it is not interrupted");
+    say(&mut run, "crash n2");
+    complete(run.prepare(&Change::ReturnToWalkthrough).expect("a long comparison"));
+    run.return_to_walkthrough().unwrap();
+    assert_eq!(run.now(), 2_000 * MS);
+    run.apply(Command::Seek { to: 20_000 * MS }).unwrap();
+    assert_eq!(run.digest(), opened(&long.replace("cursor 3s", "cursor 20s")).digest());
+}
+
+#[test]
+fn a_jump_simulates_no_run_beyond_the_first_notable_event() {
+    let mut run = opened("versus raft, heartbeats\nrun 1ms\ncursor 1ms");
+    let time = complete(run.search_ahead()).expect("Raft elects a leader");
+    run.apply(Command::Jump(Direction::Forward)).unwrap();
+    assert_eq!(run.now(), time);
+
+    let mut run = opened("versus heartbeats, raft\nat 0ms crash n2\nrun 1ms\ncursor 1ms");
+    run.apply(Command::Jump(Direction::Forward)).unwrap();
+    let tip = |entry: &ComparedRun| entry.session.borrow().as_run().unwrap().timeline().tip().time();
+    assert_eq!(run.entries().iter().map(tip).collect::<Vec<_>>(), [run.now(); 2]);
 }

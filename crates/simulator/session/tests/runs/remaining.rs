@@ -98,6 +98,18 @@ fn an_edit_that_no_longer_applies_is_skipped_and_reported() {
 }
 
 #[test]
+fn a_search_ahead_passes_a_skipped_edit_and_finds_a_late_one() {
+    let script =
+        "protocol primary-backup\nat 500ms pause n3\nat 20s resume n3\nat 30s crash n2\nat 40s restart n2\nrun 10ms";
+    let mut session = opened(script);
+    act(&mut *session, 505 * MS, "resume n3");
+    let search = session.as_run().unwrap().search_ahead().expect("the edits are far ahead");
+    assert_eq!(complete(search).unwrap(), 30_000 * MS);
+    session.apply(Command::Jump(Direction::Forward)).unwrap();
+    assert_eq!((session.now(), skipped(&*session).len()), (30_000 * MS, 1));
+}
+
+#[test]
 fn a_jump_stops_at_a_last_skipped_edit_and_fails_only_without_moving() {
     let mut session = opened("protocol primary-backup\nat 500ms pause n3\nat 510ms resume n3\nrun 10ms");
     act(&mut *session, 505 * MS, "resume n3");

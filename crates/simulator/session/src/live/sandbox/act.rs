@@ -8,10 +8,11 @@ use crate::scenario::{TIME_MAX, edits, settle};
 use consistory_kernel::{Edit, ProcessId};
 
 /// How much of the remaining script an action drops.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Takeover {
     /// Drops the script's changes of settings and, unless the action only changes a setting, its faults and repairs. If
     /// the action uses a client, the script's requests from that client are dropped too.
+    #[default]
     Conflicting,
     /// Drops the whole remaining script.
     Everything,

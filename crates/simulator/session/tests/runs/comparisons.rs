@@ -411,9 +411,9 @@ fn a_prepared_return_gives_the_runs_of_the_walkthrough() {
 #[test]
 fn a_jump_simulates_no_run_beyond_the_first_notable_event() {
     let mut run = opened("versus raft, heartbeats\nrun 1ms\ncursor 1ms");
-    let time = complete(run.search_ahead()).expect("Raft elects a leader");
-    run.apply(Command::Jump(Direction::Forward)).unwrap();
-    assert_eq!(run.now(), time);
+    run.apply(Command::Jump(Direction::Forward)).expect("Raft elects a leader");
+    let first_mark = run.timeline().marks.iter().map(|mark| mark.time).find(|time| *time > MS);
+    assert_eq!(first_mark, Some(run.now()));
 
     let mut run = opened("versus heartbeats, raft\nat 0ms crash n2\nrun 1ms\ncursor 1ms");
     run.apply(Command::Jump(Direction::Forward)).unwrap();
